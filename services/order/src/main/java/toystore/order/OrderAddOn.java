@@ -16,25 +16,31 @@ import toystore.order.log.OrderLog;
 import toystore.replica.Replica;
 
 /**
- * What an order replica needs of {@code services/addons/sales}: checkouts, queues, tickets,
- * call-offs, reports and the feed.
+ * The interface through which an order replica uses the add-on {@code services/addons/sales}. The
+ * add-on provides checkouts, queues, tickets, call-offs, reports and the feed.
  */
 public interface OrderAddOn {
-  /** The features that have entries in the journal, in the order in which they see a command. */
+  /**
+   * Creates the add-on's features that write records to the journal. The replica passes each
+   * command to the features in the order of the returned list.
+   */
   List<OrderFeature> features(Journal journal);
 
   Sales start(Node node, Replica<OrderLog> replica, OrderLeader leader);
 
-  /** The add-on in one replica. */
+  /** The running services of the add-on in one replica. */
   interface Sales {
-    /** Decides the purchases of products with pools or sale times. */
+    /**
+     * Decides purchases of products that use pools or have sale times. Each such purchase is
+     * treated as a basket with one line.
+     */
     List<CheckoutAnswer> buyAsBaskets(List<CheckoutRequest> batch, Deadline deadline)
         throws Exception;
 
-    /** The cancelled units of the order with this number. */
+    /** Returns how many units of the order with this number have been cancelled. */
     int cancelled(long order);
 
-    /** The first order in this range that must not be archived, or null. */
+    /** Returns the first order in {@code [from, end)} that must not be archived, or null. */
     ArchivedOrders.@Nullable Needed firstNeeded(long from, long end) throws IOException;
 
     void addTo(NodeRoutes routes, JournalReads reads);

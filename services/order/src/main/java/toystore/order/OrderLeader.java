@@ -35,7 +35,10 @@ import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology;
 
-/** The parts that all features use while this replica leads. */
+/**
+ * The components that purchases, access tokens and the sales add-on use while this replica is the
+ * leader of the order replicas.
+ */
 public record OrderLeader(
     Replica<OrderLog> replica,
     LeaderClient catalog,

@@ -26,7 +26,10 @@ import toystore.runtime.call.SocketNodeCaller;
 import toystore.runtime.heap.HeapGrowthLimit;
 import toystore.settings.Role;
 
-/** The process of an order replica: {@code --node order-3 --data DIR}. */
+/**
+ * The main class of an order replica's process. It takes arguments such as {@code --node order-3
+ * --data DIR}.
+ */
 public final class OrderMain {
   private static final Duration CONNECT = Duration.ofMillis(500);
 

@@ -30,18 +30,22 @@ import toystore.replica.engine.LogEngines;
 import toystore.runtime.call.SocketNodeCaller;
 
 /**
- * What every order replica has, whether it leads or not: the order log, its checks and its status.
+ * The components that every order replica runs, whether it is the leader or a follower: the
+ * replicated orders, the background checks of their rows, and the status report.
  */
 record OrderReplica(
     Replica<OrderLog> replica,
     OrderHistoryReader histories,
     AtomicReference<String> catchUpReport) {
-  /** Delays the scrub, so that it does not slow down a node that has just started. */
+  /**
+   * The delay before the scrub begins, which is the background check of all stored rows. The delay
+   * keeps the scrub from slowing down a node that has just started.
+   */
   private static final Duration SCRUB_DELAY = Duration.ofMinutes(1);
 
   /**
-   * Opens the files, and joins the group. Missed orders come from another replica, or from a
-   * backup.
+   * Opens the replica's files, and joins the group. The replica fetches missed orders from another
+   * replica, or from a backup if the node was started to restore that backup.
    */
   static OrderReplica open(
       Node node, LogEngines engines, SocketNodeCaller caller, OrderAddOn sales) {
@@ -73,7 +77,10 @@ record OrderReplica(
         new AtomicReference<>());
   }
 
-  /** Starts the report of the catch-up, the scrub, the filling of the index, and the metrics. */
+  /**
+   * Starts the replica's background work: the report of the orders that it missed while it was
+   * down, the scrub, and the building of missing index blocks. Also registers the metrics.
+   */
   void startChecks(Node node) {
     OrderLog log = replica.state();
     replica.onceCaughtUp(
@@ -93,7 +100,8 @@ record OrderReplica(
   }
 
   NodeStatus status() {
-    // Read first, so that "ready" never comes with orders or a report from before that.
+    // Read this flag first. Otherwise a status could say "ready" but contain an order count or a
+    // catch-up report from before the replica had caught up.
     boolean caughtUp = replica.caughtUp();
     LogPrefix head = replica.state().head();
     NodeStatus status =

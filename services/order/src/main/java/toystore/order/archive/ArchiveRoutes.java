@@ -19,7 +19,10 @@ import toystore.order.log.OrderLog;
 import toystore.order.log.leader.OrderProposer;
 import toystore.replica.Replica;
 
-/** The endpoints with which an operator drops archived orders. */
+/**
+ * The endpoints with which an operator drops old orders from the store after saving them in an
+ * archive.
+ */
 public record ArchiveRoutes(
     Replica<OrderLog> replica,
     OrderProposer proposer,
@@ -28,7 +31,10 @@ public record ArchiveRoutes(
     Duration timeout) {
   private static final System.Logger LOG = System.getLogger(ArchiveRoutes.class.getName());
 
-  /** Knows which orders people still need. */
+  /**
+   * Finds the first order in {@code [from, end)} that people still need, and that therefore must
+   * not be dropped. The result is null if there is no such order.
+   */
   @FunctionalInterface
   public interface Needs {
     ArchivedOrders.@Nullable Needed first(long from, long end) throws IOException;
@@ -41,7 +47,10 @@ public record ArchiveRoutes(
         .serve(OrderCalls.DROP_ARCHIVED, this::drop);
   }
 
-  /** Looks only at as many orders as one step can drop. */
+  /**
+   * Returns the first order of the range that must not be dropped, or an empty array. Checks only
+   * as many orders as one request can drop.
+   */
   private ArchivedOrders.Needed[] firstNeeded(OrderCalls.ArchiveRange range) throws Exception {
     long from = range.from();
     long end = Math.clamp(range.end(), from, from + ArchivedOrders.MAX_DROPPED);
@@ -49,7 +58,10 @@ public record ArchiveRoutes(
     return Stream.ofNullable(needs.first(from, end)).toArray(ArchivedOrders.Needed[]::new);
   }
 
-  /** Repeating a request has no effect. */
+  /**
+   * Drops the orders before the requested end, and returns how many orders the store has dropped in
+   * total. The request is idempotent.
+   */
   private long drop(OrderCalls.ArchiveEnd request) throws Exception {
     long end = request.end();
     if (end == 0) {
@@ -68,7 +80,8 @@ public record ArchiveRoutes(
       if (first == 0) {
         LOG.log(Level.INFO, "an operator has dropped the first archived orders");
       }
-      // The next request waits until H2 has done the work, so that H2 keeps up with purchases.
+      // Answer only after H2 has deleted the rows. This paces the operator's requests, so that H2
+      // can still keep up with purchases.
       var _ = log.persist().join();
     }
     return log.archived();
@@ -94,7 +107,10 @@ public record ArchiveRoutes(
     }
   }
 
-  /** The catalog can no longer learn of an order after the order was dropped. */
+  /**
+   * Throws unless the catalog's stock accounts for all orders before {@code end}. The catalog
+   * cannot read an order after the order has been dropped.
+   */
   private void requireAccounted(long end) {
     long accounted;
     try {

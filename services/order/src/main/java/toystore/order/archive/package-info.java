@@ -1,4 +1,7 @@
-/** The checks and routes with which an operator drops archived orders. */
+/**
+ * The endpoints with which an operator drops archived orders from the store, and the checks that
+ * come before a drop.
+ */
 @NullMarked
 package toystore.order.archive;
 

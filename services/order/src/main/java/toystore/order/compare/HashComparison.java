@@ -24,11 +24,18 @@ import toystore.runtime.cluster.ReleaseCheck;
 import toystore.settings.Role;
 import toystore.settings.Topology;
 
-/** Tells the running hashes of this replica, and repeats its {@link HashVote}. */
+/**
+ * Detects whether this replica's orders or journal differ from those of the majority. It serves
+ * this replica's running hashes to the other replicas, and periodically compares the hashes with a
+ * {@link HashVote}. A running hash covers a row and all rows before it.
+ */
 public final class HashComparison implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(HashComparison.class.getName());
 
-  /** A replica that differs and restarts should know it before it is offered the lead. */
+  /**
+   * The delay before the first comparison. It is short because a restart erases the verdict: a
+   * replica that differs should detect this again before the leader offers it the leadership.
+   */
   private static final Duration FIRST = Duration.ofSeconds(1);
 
   private static final Duration INTERVAL = Duration.ofSeconds(5);
@@ -83,7 +90,8 @@ public final class HashComparison implements AutoCloseable {
     if ((order == null && at.orders() != 0) || (record == null && at.records() != 0)) {
       return null;
     }
-    // An install brings rows from beyond the applied index.
+    // Report the applied index only if the rows are exactly the result of the entries up to that
+    // index. During a catch-up from another replica, this replica also has rows of later entries.
     boolean exact =
         wanted == null
             && (order == null || order.logIndex() <= applied.index)
@@ -129,7 +137,9 @@ public final class HashComparison implements AutoCloseable {
     replica.setDiffers(differs);
   }
 
-  /** Does not interrupt the thread, which may be reading the H2 file. */
+  /**
+   * Stops the comparisons. Does not interrupt their thread, because it may be reading the H2 file.
+   */
   @Override
   public void close() {
     timer.close();

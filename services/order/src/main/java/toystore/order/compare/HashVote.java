@@ -11,20 +11,29 @@ import toystore.internal.message.OrderHead;
 import toystore.internal.message.ReplicaHashes;
 
 /**
- * Decides whether one order replica differs. It does if a majority of the group agrees on other
- * hashes at the same position. The verdict holds until the answers rule such a majority out, so it
- * outlasts the failure of a witness. Only one thread may use an instance.
+ * Decides whether this order replica has diverged from its group, by comparing the running hashes
+ * of the orders and of the journal.
+ *
+ * <p>The replica differs if a majority of the group agrees on hashes other than its own at the same
+ * {@link Position}. That verdict stays until later answers show that no such majority can exist. So
+ * the verdict does not change merely because a replica of that majority stops answering.
+ *
+ * <p>Only one thread may use an instance.
  */
 final class HashVote {
-  /** A number of orders and of records of the journal. */
+  /**
+   * A point at which replicas compare their hashes, given as a count of orders and a count of
+   * journal records.
+   */
   record Position(long orders, long records) {}
 
   @FunctionalInterface
   interface Replicas {
     /**
-     * The hashes of a replica, or null if it does not answer or lacks the rows.
+     * Returns the running hashes of a replica, or null if the replica does not answer or lacks the
+     * rows at that position.
      *
-     * @param at null for the newest hashes
+     * @param at the position of the wanted hashes, or null for the replica's newest hashes
      */
     @Nullable ReplicaHashes hashes(String replica, @Nullable Position at);
   }
@@ -32,7 +41,11 @@ final class HashVote {
   private final String self;
   private final Replicas replicas;
 
-  /** Where this replica was found to differ, or null. Equal hashes before it prove nothing. */
+  /**
+   * The position at which this replica was found to differ, or null if it does not differ. Later
+   * comparisons use this position or a later one, because the hashes at an earlier position may be
+   * equal despite the difference.
+   */
   private @Nullable Position differsAt;
 
   HashVote(String self, Replicas replicas) {
@@ -51,7 +64,9 @@ final class HashVote {
       long index = own.head().index();
       List<OrderHead> level = heads.stream().filter(head -> head.index() == index).toList();
       if (index != ReplicaHashes.NO_INDEX && level.size() >= majority) {
-        // Only an equal index shows that a replica lacks the last row, or has one too many.
+        // Enough replicas have applied the same Raft log index as this replica, so compare the
+        // newest hashes. Only this comparison can reveal that a replica lacks the last row or has
+        // an extra row.
         count(own.head(), level, others.size(), majority);
       } else if (!heads.isEmpty()) {
         Position at = common(own.head(), heads, majority);
@@ -79,13 +94,21 @@ final class HashVote {
         Math.max(least.records, reached(own, heads, majority, OrderHead::records)));
   }
 
-  /** The highest count that this replica has reached, and enough others to outvote it. */
+  /**
+   * Returns the highest count of orders or records that both this replica and a majority's worth of
+   * other replicas have reached. If fewer replicas have answered, all of them must have reached the
+   * count.
+   */
   private static long reached(
       OrderHead own, List<OrderHead> heads, int majority, ToLongFunction<OrderHead> count) {
     long[] ascending = heads.stream().mapToLong(count).sorted().toArray();
     return Math.min(count.applyAsLong(own), ascending[Math.max(0, ascending.length - majority)]);
   }
 
+  /**
+   * Updates the verdict from the answers for one position. The verdict stays unchanged if the
+   * replicas that did not answer could complete a majority against this replica.
+   */
   private void count(OrderHead own, List<OrderHead> answers, int others, int majority) {
     List<OrderHead> against =
         answers.stream()

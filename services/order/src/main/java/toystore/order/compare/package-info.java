@@ -1,4 +1,7 @@
-/** How a running order replica finds out that it differs from the others. */
+/**
+ * The periodic comparison of hashes with which a running order replica detects that its data differ
+ * from those of the other replicas.
+ */
 @NullMarked
 package toystore.order.compare;
 

@@ -34,25 +34,33 @@ import toystore.node.overload.Bulkhead;
 import toystore.node.overload.KnownSizes;
 
 /**
- * The journal of one replica. Memory contains only the records that H2 has not committed yet. Each
- * read looks there first and in H2 second, so it cannot miss a record that moves in between.
+ * The journal of one replica: its numbered records, and the named values and named lists that are
+ * derived from them (see {@link JournalRows}).
  *
- * <p>One thread at a time adds records, the writer thread removes them, and any thread may read.
+ * <p>Memory contains only the records that H2 has not committed yet. Each read searches memory
+ * first and H2 second, so it cannot miss a record that moves from memory to H2 during the read.
+ *
+ * <p>One thread at a time adds records. The thread that writes to H2 removes them from memory after
+ * the commit. Any thread may read.
  */
 public final class Journal {
   private static final int FILTER_BITS = 1 << 20;
 
-  /** With more values than this, a start does not read their names, and the filter passes all. */
+  /**
+   * The number of stored values from which the filter {@link #mayHaveValue} is disabled. The
+   * constructor reads at most this many names, and a disabled filter lets every lookup through.
+   */
   private static final int MAX_FILTERED = 50_000;
 
   /**
-   * Has a bit for each name that may have a value. Each reservation and each expiry asks for one
-   * that most customers lack.
+   * A Bloom filter over the names that have a value. If a name's bit is clear, the name has no
+   * value, and the lookup needs no H2 query. This helps because each reservation and each expiry
+   * looks up a per-customer value that most customers do not have.
    */
   private final AtomicIntegerArray mayHaveValue =
       new AtomicIntegerArray(FILTER_BITS / Integer.SIZE);
 
-  /** Whether the filter has the names of all values. */
+  /** Whether {@link #mayHaveValue} covers the names of all values, and can therefore be used. */
   private final boolean filtered;
 
   private final Database database;
@@ -61,10 +69,13 @@ public final class Journal {
 
   private final Map<UUID, JournalRows> values = new ConcurrentHashMap<>();
 
-  /** The numbers in each list, ascending. */
+  /** For each named list, the numbers of its records that H2 has not committed yet, ascending. */
   private final Map<UUID, Queue<Long>> listed = new ConcurrentHashMap<>();
 
-  /** The records that place orders, by the number of orders after them. */
+  /**
+   * The records that place orders and that H2 has not committed yet. The map key is the total
+   * number of orders after the record.
+   */
   private final ConcurrentSkipListMap<Long, JournalRecord> placements =
       new ConcurrentSkipListMap<>();
 
@@ -81,7 +92,10 @@ public final class Journal {
     this(database, database.readForLog(JournalTables::last).orElse(null));
   }
 
-  /** A journal whose derived tables reflect the records up to this one. */
+  /**
+   * Opens a journal that ends with the record {@code last}, or that is empty if {@code last} is
+   * null. The derived tables must reflect exactly the records up to that record.
+   */
   Journal(Database database, @Nullable JournalRecord last) {
     this.database = database;
     this.lists = new JournalLists(database);
@@ -94,7 +108,7 @@ public final class Journal {
     this.stopsSales = forLog.storedStop();
   }
 
-  /** Adds the tables of a feature, before the first call of {@link #add}. */
+  /** Registers the derived tables of a feature. Call this before the first call of {@link #add}. */
   public void register(DerivedTables feature) {
     features.add(feature);
   }
@@ -113,7 +127,10 @@ public final class Journal {
     return filtered && (mayHaveValue.get(bit / Integer.SIZE) & (1 << (bit % Integer.SIZE))) == 0;
   }
 
-  /** Reads on the connection that is reserved for the thread that applies the log. */
+  /**
+   * Returns the view that reads H2 on the connection reserved for the thread that applies the Raft
+   * log.
+   */
   public View forLog() {
     return forLog;
   }
@@ -122,9 +139,14 @@ public final class Journal {
     return forClients;
   }
 
-  /** Adds the next record in memory, and returns what must be written. */
+  /**
+   * Adds the next record in memory, and returns the rows that the caller must later pass to {@link
+   * #write}.
+   */
   public JournalRows add(JournalRecord record) {
-    // The catalog is told of each record once, so the level must rise before its record is visible.
+    // Raise the feature level before the record becomes visible. The catalog learns the level
+    // together with the records, and it receives each record only once. It would miss the new level
+    // if it received this record with the old level.
     level =
         record.entry() instanceof JournalEntry.LevelRaised(int raised)
             ? FeatureLevel.requireKnown(raised)
@@ -157,18 +179,23 @@ public final class Journal {
     return rows;
   }
 
-  /** Whether H2 lacks a record from this time of the log or from an earlier one. */
+  /**
+   * Returns whether H2 has yet to commit a record whose timestamp is {@code timeMs} or earlier. The
+   * timestamps are times of the Raft log's own clock, not of a wall clock.
+   */
   public boolean hasUnwrittenFrom(long timeMs) {
     return records.values().stream().anyMatch(record -> record.stamp().timeMs() <= timeMs);
   }
 
-  /** Writes rows on the writer thread. */
+  /**
+   * Writes records and their derived rows to H2. Only the thread that writes to H2 may call this.
+   */
   public void write(Connection transaction, List<JournalRows> rows) throws SQLException {
     JournalTables.insert(transaction, rows.stream().map(JournalRows::record).toList());
     writeDerived(transaction, rows);
   }
 
-  /** Like {@link #write}, for records that H2 has already. */
+  /** Writes only the derived rows, for records that H2 already contains. */
   void writeDerived(Connection transaction, List<JournalRows> rows) throws SQLException {
     inTransaction = rows;
     if (!rows.isEmpty()) {
@@ -182,12 +209,18 @@ public final class Journal {
     }
   }
 
-  /** Checks written records; see {@link JournalTables#check}. */
+  /**
+   * Checks about {@code count} records in H2 for damage, beginning with record {@code from}.
+   * Returns the number of the next record to check, or 0 after the last record. See {@link
+   * JournalTables#check}.
+   */
   public long check(long from, int count) {
     return database.read(connection -> JournalTables.check(connection, lists, from, count));
   }
 
-  /** Frees the memory of the last {@link #write}, after its commit. */
+  /**
+   * Removes the rows of the last {@link #write} from memory. Call this after H2 has committed them.
+   */
   public void committed() {
     lists.committed();
     for (JournalRows rows : inTransaction) {
@@ -213,7 +246,10 @@ public final class Journal {
       this.reserved = reserved;
     }
 
-    /** Runs a query on the connection of this view. */
+    /**
+     * Runs a query on the connection that is reserved for applying the Raft log if this view is
+     * {@link Journal#forLog()}, and otherwise on a pooled connection.
+     */
     public <T> T read(DatabaseWork<T> query) {
       return reserved ? database.readForLog(query) : database.read(query);
     }
@@ -258,7 +294,10 @@ public final class Journal {
           : read(c -> JournalTables.value(c, name));
     }
 
-    /** The record that has placed an order, or null if a purchase without a customer has. */
+    /**
+     * Returns the record that placed an order, or null if no record did. A plain purchase, which
+     * has no customer, pools or sale times, places its order without a record.
+     */
     public @Nullable JournalRecord placing(long order) {
       Map.Entry<Long, JournalRecord> next = placements.higherEntry(order);
       return next != null && next.getValue().orders() <= order
@@ -266,7 +305,10 @@ public final class Journal {
           : read(c -> JournalTables.placing(c, order)).orElse(null);
     }
 
-    /** The number of the first record that has placed this order or a later one, or -1. */
+    /**
+     * Returns the number of the first record that placed this order or a later order, or -1 if
+     * there is no such record.
+     */
     public long placingFrom(long order) {
       Map.Entry<Long, JournalRecord> next = placements.higherEntry(order);
       long written = read(c -> JournalTables.placingFrom(c, order));
@@ -274,8 +316,9 @@ public final class Journal {
     }
 
     /**
-     * About {@link JournalRecord#bytes}, found without decoding the record, or 0 if there is none.
-     * The first record of a checkout tells what any request to that checkout costs.
+     * Estimates {@link JournalRecord#bytes} for a record without decoding the record. Returns 0 if
+     * the record does not exist. Callers use the size of a checkout's first record as the cost of
+     * any request to that checkout.
      */
     public int bytesOf(long number) {
       JournalRecord found = records.get(number);
@@ -284,14 +327,19 @@ public final class Journal {
       }
       int bytes = largeRecords.of(number);
       if (bytes == 0) {
-        // Most of a record are its lines, for which a ByteBudget counts about twice their length.
+        // A record consists mostly of basket lines, and ByteBudget estimates a line at about twice
+        // its encoded length.
         bytes = 2 * read(c -> JournalTables.length(c, number));
         largeRecords.measured(number, bytes);
       }
       return bytes;
     }
 
-    /** Like {@link #bytesOf}, for a page. A page that is not cheap counts as a full one. */
+    /**
+     * Estimates the total size of the records of a page, like {@link #bytesOf}. Once the sum
+     * exceeds {@link Bulkhead#CHEAP_BYTES}, it stops adding and returns at least the size of a full
+     * page.
+     */
     public int bytesOfPage(Stream<Long> numbers) {
       int bytes = 0;
       for (Iterator<Long> next = numbers.iterator(); next.hasNext(); ) {
@@ -303,7 +351,7 @@ public final class Journal {
       return bytes;
     }
 
-    /** Like {@link #bytesOf}, for the record that {@link #placing} reads. */
+    /** Estimates the size of the record that {@link #placing} would read, like {@link #bytesOf}. */
     public int bytesOfPlacing(long order) {
       Map.Entry<Long, JournalRecord> next = placements.higherEntry(order);
       return next != null && next.getValue().orders() <= order
@@ -311,7 +359,10 @@ public final class Journal {
           : bytesOf(read(c -> JournalTables.placingFrom(c, order)));
     }
 
-    /** The records from a number up to an end that the journal has reached, read when needed. */
+    /**
+     * Returns a lazy stream of the records with numbers in {@code [from, end)}. All these records
+     * must exist.
+     */
     public Stream<JournalRecord> between(long from, long end) {
       Deque<JournalRecord> ahead = new ArrayDeque<>();
       return LongStream.range(from, end)
@@ -329,18 +380,26 @@ public final class Journal {
           });
     }
 
-    /** As many of the records from a number up to an end as one {@link ByteBudget} admits. */
+    /**
+     * Returns the first records in {@code [from, end)}, as many as fit into one {@link ByteBudget}.
+     */
     public List<JournalRecord> page(long from, long end) {
       ByteBudget budget = new ByteBudget();
       return between(from, end).takeWhile(record -> budget.admits(record.bytes())).toList();
     }
 
-    /** A page of consecutive records from a number on, as H2 has them. It may lack the newest. */
+    /**
+     * Returns a page of consecutive records that begins with record {@code from}, encoded as H2
+     * stores them. Records that H2 has not committed yet are left out.
+     */
     public List<byte[]> stored(long from) {
       return read(c -> JournalTables.stored(c, from));
     }
 
-    /** A page of what the records from a number up to an end do to the stock. */
+    /**
+     * Returns the stock changes of the first records in {@code [from, end)}, as many as fit into
+     * one page.
+     */
     public StockMove.Page moves(long from, long end) {
       return new StockMove.Page(
           from,
@@ -349,7 +408,10 @@ public final class Journal {
           level > FeatureLevel.CHECKOUTS ? level : null);
     }
 
-    /** The number of records up to an end that have a property which no later record regains. */
+    /**
+     * Returns how many of the first {@code end} records satisfy a predicate. This is a binary
+     * search, so once the predicate is false for a record, it must be false for all later records.
+     */
     public long countWhile(long end, Predicate<JournalRecord> property) {
       long low = 0;
       long high = end;

@@ -16,48 +16,66 @@ import toystore.internal.stored.journal.PoolCalledOff;
 import toystore.internal.stored.journal.WentBack;
 import toystore.protocol.api.Restore;
 
-/** Reads the journal, and its named values and lists. */
+/**
+ * Read access to the journal's records, and to the named values and named lists that are derived
+ * from the records. A named value is a long that records set. A named list contains record numbers
+ * in ascending order. {@link JournalRows} has the names that the journal itself uses.
+ *
+ * <p>Several methods deal with lost data. A <i>restore</i> loses the changes that were made after
+ * its backup. A <i>rollback</i> means that the store's data are older than what it once
+ * acknowledged, although nobody restored it. A rollback stops sales until an operator restores the
+ * store or <i>accepts the loss</i>.
+ */
 public interface JournalBook {
-  /** The newest record, or null if the journal has not begun. */
+  /** Returns the newest record, or null if the journal is empty. */
   @Nullable JournalRecord last();
 
-  /** The record with this number, or null. */
+  /** Returns the record with this number, or null if it does not exist. */
   @Nullable JournalRecord record(long number);
 
-  /** The value with one of the names of {@link JournalRows}, or 0 if it was never set. */
+  /** Returns the value with this name, or 0 if no record has set it. */
   long value(UUID name);
 
   /**
-   * The first numbers after a number in a list of {@link JournalRows}. A key names a list of one.
+   * Returns the first {@code limit} record numbers in a named list that are greater than {@code
+   * after}. The id of an idempotency key is also the name of a list, which contains only the record
+   * that the request created.
    */
   List<Long> list(UUID name, long after, int limit);
 
-  /** The entry of a record that exists. */
+  /** Returns the content of the record with this number. The record must exist. */
   default JournalEntry entry(long number) {
     return requireNonNull(record(number)).entry();
   }
 
-  /** The number of records. */
+  /** Returns the number of records. */
   default long count() {
     JournalRecord last = last();
     return last == null ? 0 : last.number() + 1;
   }
 
-  /** The {@link FeatureLevel} of the store. */
+  /**
+   * Returns the store's {@link FeatureLevel}, which selects the rules by which replicas apply
+   * commands.
+   */
   default int level() {
     return count() == 0
         ? FeatureLevel.NONE
         : (int) Math.max(FeatureLevel.CHECKOUTS, value(JournalRows.LEVEL));
   }
 
-  /** The number of the record of the last restore, or 0. */
+  /**
+   * Returns the number of the record that marks the latest restore, or 0 if there was no restore.
+   */
   default long lastRestore() {
     return value(JournalRows.RESTORED);
   }
 
   /**
-   * Whether a restore made the newest record. All hosts must write the same records in a restore,
-   * so only the next record, which the leader makes, can have its time.
+   * Returns whether a restore wrote the newest record. In that case the journal does not yet
+   * contain the time of the restore. All hosts must write identical records during a restore, so
+   * these records cannot contain the current time. The next record, which the leader creates,
+   * supplies it.
    */
   default boolean endsWithRestore() {
     JournalRecord last = last();
@@ -67,19 +85,26 @@ public interface JournalBook {
   /**
    * A restore or an accepted loss.
    *
-   * @param keptMs the time of a record that the store has kept from before the loss
+   * @param keptMs the wall-clock time of a record that was made before the lost changes and that
+   *     the store still has
    */
   record Loss(Restore restore, long keptMs) {}
 
-  /** The restores whose time is known, and the accepted losses, oldest first. */
+  /**
+   * Returns the restores and the accepted losses, oldest first. A restore is left out until the
+   * journal contains its time; see {@link #endsWithRestore}.
+   */
   default List<Restore> restores() {
     return losses().stream().map(Loss::restore).toList();
   }
 
   /**
-   * Describes each of {@link #restores()}. It leaves out a loss that was accepted before {@link
-   * FeatureLevel#SAFE_RESCUES}: its operator had to settle it by hand, so a shop that repeated its
-   * refunds now would pay twice.
+   * Returns the same events as {@link #restores()}, each with the time of a record that survived
+   * it.
+   *
+   * <p>Both methods leave out a loss that was accepted before the store reached {@link
+   * FeatureLevel#SAFE_RESCUES}. The operator had to deal with such a loss by hand. A shop reacts to
+   * a listed loss by repeating its refunds, so it would pay them twice.
    */
   default List<Loss> losses() {
     long listedFrom =
@@ -91,14 +116,15 @@ public interface JournalBook {
       long wallMs = record.stamp().wallMs();
       if (record.entry() instanceof WentBack loss) {
         firstOrder = Math.min(firstOrder, Math.min(loss.firstOrder(), record.orders()));
-        // Any record but the first can be from after the store went back.
+        // Use the first record, because any other record may have been made after the rollback.
         keptMs = requireNonNull(record(0)).stamp().wallMs();
         if (!loss.accepted()) {
           continue;
         }
       } else if (record.entry() instanceof JournalEntry.Restored) {
         firstOrder = Math.min(firstOrder, record.orders());
-        // The record of a restore has the time of the record before it.
+        // The record that marks a restore copies its time from the previous record, which is the
+        // last record that survived.
         keptMs = Math.min(keptMs, wallMs);
         continue;
       }
@@ -113,12 +139,18 @@ public interface JournalBook {
     return losses;
   }
 
-  /** Whether the store has gone back, and has been neither restored nor accepted since. */
+  /**
+   * Returns whether sales are stopped: a rollback was detected, and no operator has restored the
+   * store or accepted the loss since then.
+   */
   default boolean stopsSales() {
     return value(JournalRows.STOPPED) > lastRestore();
   }
 
-  /** See {@link WentBack.State}. */
+  /**
+   * Returns the state that toyctl needs to detect a rollback: the hash that identifies the store's
+   * current history, and whether sales are stopped. See {@link WentBack.State}.
+   */
   default WentBack.State goingBack() {
     String history = "";
     for (JournalRecord record : turningPoints()) {
@@ -129,7 +161,11 @@ public interface JournalBook {
     return new WentBack.State(history, stopsSales());
   }
 
-  /** The lowest number that a lost order may have had, or {@link Long#MAX_VALUE}. */
+  /**
+   * Returns the lowest order number that may have belonged to an order lost in a restore or
+   * rollback. The store gives such numbers to new orders again. Returns {@link Long#MAX_VALUE} if
+   * there was no restore or rollback.
+   */
   default long firstReusedOrder() {
     return turningPoints().stream()
         .mapToLong(record ->
@@ -148,23 +184,28 @@ public interface JournalBook {
         .toList();
   }
 
-  /** The record that the request with this id has made, or null. */
+  /** Returns the record that the request with this idempotency key id created, or null. */
   default @Nullable JournalRecord byKey(UUID keyId) {
     List<Long> numbers = list(keyId, -1, 1);
     return numbers.isEmpty() ? null : record(numbers.getFirst());
   }
 
-  /** The newest state of a pool's call-off, or null if it never had one. */
+  /** Returns the newest state of a pool's call-off, or null if the pool was never called off. */
   default @Nullable PoolCalledOff callOffOf(String pool) {
     long newest = value(PoolCalledOff.withLabel(PoolCalledOff.label(pool)));
     return newest == 0 ? null : (PoolCalledOff) entry(newest);
   }
 
   /**
-   * Whether a pool that the catalog has found open is called off by now. The catalog knew each
-   * call-off from before the question, so the seller has opened the pool again after those.
+   * Returns whether a pool is called off, given that the catalog found the pool open when the
+   * leader asked it for stock. That is the case if the pool's newest call-off is still running, or
+   * began after the leader asked.
    *
-   * @param askedAtMs a time that the log had reached before the leader asked the catalog
+   * <p>An earlier call-off that has ended does not count. The catalog already knew about it, so the
+   * seller must have reopened the pool since.
+   *
+   * @param askedAtMs a time that the Raft log's clock had reached before the leader asked the
+   *     catalog
    */
   default boolean isCalledOff(String pool, long askedAtMs) {
     PoolCalledOff last = callOffOf(pool);
@@ -172,7 +213,10 @@ public interface JournalBook {
         && (last.runs() || requireNonNull(record(last.first())).stamp().timeMs() >= askedAtMs);
   }
 
-  /** Tells whether the record with this key has taken the units of a hold. */
+  /**
+   * Returns a test of hold ids. It is true for the holds whose units were taken by the record with
+   * this idempotency key id, and always false if there is no such record.
+   */
   default Predicate<UUID> holdsOf(UUID keyId) {
     JournalRecord record = byKey(keyId);
     StockMove move = record == null ? null : record.move();

@@ -13,14 +13,15 @@ import toystore.db.storage.ObsoleteIndex;
 import toystore.replica.RecordTable;
 
 /**
- * The written lists of the journal: the records of each key, customer and reference, and the
- * cancellations of each order. The rows are in the order of their records.
+ * The H2 table of the journal's named lists. A list contains record numbers. For example, there is
+ * a list of the records of each idempotency key, customer and checkout reference, and a list of the
+ * cancellations of each order. All lists share one table, whose rows are sorted by record number.
  */
 final class JournalLists {
   /**
-   * A record in a list.
+   * A row of the table, which says that the list {@code name} contains the record {@code number}.
    *
-   * @param row H2's own key of the row, which counts from 1
+   * @param row H2's internal row id, which starts at 1
    */
   private record Listed(long row, UUID name, long number) {}
 
@@ -74,23 +75,32 @@ final class JournalLists {
     index.committed();
   }
 
-  /** Needs no query, and is false for nearly all new names. */
+  /**
+   * Returns false if the table certainly has no list with this name. This needs no query, and
+   * returns false for nearly all names that are not in the table.
+   */
   boolean mayContain(UUID name) {
     return index.mayContain(name);
   }
 
-  /** The first numbers after a number in a list. */
+  /**
+   * Returns the first {@code limit} record numbers in a list that are greater than {@code after}.
+   */
   List<Long> list(Connection connection, UUID name, long after, int limit) throws SQLException {
     long from = after < 0 ? 0 : positionAfter(connection, after);
     List<Listed> found = index.find(connection, name, from, limit);
-    // A transaction that commits after the search for the position can put earlier numbers there.
+    // A transaction may have committed after positionAfter returned. It can have appended rows
+    // whose record numbers are not greater than "after", so skip these rows.
     while (!found.isEmpty() && found.getFirst().number() <= after) {
       found = index.find(connection, name, rows.positionOf(found.getFirst()) + 1, limit);
     }
     return found.stream().map(Listed::number).toList();
   }
 
-  /** The position of the first row of a later record, or else a position after all rows. */
+  /**
+   * Returns the position of the first row whose record number is greater than {@code number}. If
+   * there is no such row, returns a position after all rows.
+   */
   private long positionAfter(Connection connection, long number) throws SQLException {
     long low = 0;
     long high = index.size();

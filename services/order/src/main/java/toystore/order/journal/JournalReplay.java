@@ -15,14 +15,15 @@ import toystore.internal.stored.journal.JournalRecord;
 import toystore.replica.RecordTable;
 
 /**
- * Derives all rows from the records again, once, in a file from before the checksums of rows.
- * Otherwise the checksums would confirm any damage that these rows have had until then. An
- * interrupted replay continues at the next start.
+ * A one-time migration for an H2 file that was written by a release without row checksums. It
+ * deletes the tables that are derived from the journal, and computes them again from the journal's
+ * records. Otherwise a row that was already damaged would get a valid checksum, and the damage
+ * would never be detected. An interrupted replay continues at the next start.
  */
 public final class JournalReplay {
   private static final System.Logger LOG = System.getLogger(JournalReplay.class.getName());
 
-  /** The derived tables of the last release without checksums. */
+  /** The tables that the last release without row checksums derived from the journal. */
   private static final List<String> TABLES =
       List.of(
           "ended_checkouts",
@@ -35,7 +36,10 @@ public final class JournalReplay {
           "refund_rows",
           "waiting_checkouts");
 
-  /** The records whose rows are still to be derived. */
+  /**
+   * The stored progress of the replay: the records in {@code [nextNumber, endNumber)} have not been
+   * replayed yet.
+   */
   private record Backlog(int id, long nextNumber, long endNumber) {}
 
   private static final RecordTable<Backlog> BACKLOG =
@@ -44,7 +48,7 @@ public final class JournalReplay {
   private JournalReplay() {}
 
   /**
-   * Does nothing if the file has all its derived rows.
+   * Replays the remaining records. Does nothing if the file already has all its derived rows.
    *
    * @throws DamagedFileException if a record is missing or was changed
    */
@@ -82,7 +86,10 @@ public final class JournalReplay {
     }
   }
 
-  /** Deletes in steps, because H2 keeps the rows of a statement in the heap. */
+  /**
+   * Deletes all rows of a table in small batches, because H2 keeps all rows that one statement
+   * deletes in the heap.
+   */
   private static void clear(Database database, String table) {
     String sql = "DELETE FROM " + table + " FETCH FIRST 2000 ROWS ONLY";
     int deleted = 1;

@@ -12,31 +12,55 @@ import toystore.internal.stored.journal.JournalEntry;
 import toystore.internal.stored.journal.JournalRecord;
 import toystore.internal.stored.journal.WentBack;
 
-/** A record, the named values that it sets, and the named lists that it joins. */
+/**
+ * A journal record together with its changes to the journal's two lookup structures, the named
+ * values and the named lists. A named value is a long that is stored under a UUID. A named list is
+ * a list of record numbers that is stored under a UUID.
+ *
+ * @param values the new value for each name that the record sets
+ * @param lists the names of the lists to which the record's number is appended
+ */
 public record JournalRows(JournalRecord record, Map<UUID, Long> values, List<UUID> lists) {
   /**
-   * Names the number of the record of the last restore, and the list of all restores, of the
-   * records with which the store began, and of those that say that it went back.
+   * The name of both a value and a list. The value is the number of the record that marks the
+   * latest restore. The list contains the records that mark a restore, the first start of a new or
+   * restored store, a rollback, or an operator's acceptance of a rollback.
    */
   static final UUID RESTORED = CheckoutIds.of("restored");
 
-  /** Names the number of the record that has stopped sales, which is 0 once it is accepted. */
+  /**
+   * The name of the value that holds the number of the record that stopped sales because of a
+   * rollback. The value returns to 0 when an operator accepts the loss.
+   */
   static final UUID STOPPED = CheckoutIds.of("stopped");
 
-  /** Names the feature level, once it is above that of checkouts. */
+  /**
+   * The name of the value that holds the store's {@link FeatureLevel}. The value is only set for
+   * levels above {@link FeatureLevel#CHECKOUTS}.
+   */
   static final UUID LEVEL = CheckoutIds.of("level");
 
-  /** Names the list of the records that have raised the level to 8 or more. */
+  /**
+   * The name of the list of the records that raised the feature level to 8 ({@link
+   * FeatureLevel#SAFE_RESCUES}) or higher. Only a loss that is accepted after the first of these
+   * records is reported to clients like a restore.
+   */
   static final UUID LISTS_LOSSES = CheckoutIds.of("lists-losses");
 
-  /** Gives a feature values and lists without a table of its own. */
+  /**
+   * Lets a feature, such as checkouts or tokens, keep named values and lists in the journal's
+   * tables, so that it needs no table of its own.
+   */
   @FunctionalInterface
   public interface Index {
-    /** Adds what the next record sets and joins. The journal does not have this record yet. */
+    /**
+     * Puts the values that a new record sets into {@code values}, and adds the names of the lists
+     * that must contain the record to {@code lists}. The record is not in the journal yet.
+     */
     void index(JournalRecord record, Map<UUID, Long> values, List<UUID> lists);
   }
 
-  /** The rows of the next record. */
+  /** Computes the values and lists for the record that is about to be added to the journal. */
   public static JournalRows of(JournalRecord record, List<? extends Index> features) {
     Map<UUID, Long> values = new HashMap<>();
     List<UUID> lists = new ArrayList<>();
@@ -67,7 +91,10 @@ public record JournalRows(JournalRecord record, Map<UUID, Long> values, List<UUI
     return new JournalRows(record, Map.copyOf(values), List.copyOf(lists));
   }
 
-  /** The number of orders that need as much memory as these rows. */
+  /**
+   * Estimates the memory that these rows need while they wait to be written to H2. The unit is the
+   * memory of one order.
+   */
   public int weight() {
     return record.bytes() / 100 + values.size() + lists.size();
   }

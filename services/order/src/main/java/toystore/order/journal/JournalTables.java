@@ -20,9 +20,13 @@ import toystore.internal.stored.journal.JournalChain;
 import toystore.internal.stored.journal.JournalRecord;
 import toystore.replica.RecordTable;
 
-/** The SQL of the journal and of the tables that all features share. */
+/**
+ * The SQL for the journal's records, and for two tables that are derived from them. The table
+ * {@code journal_orders} finds the record that placed an order. The table {@code journal_values}
+ * has the named values that records set; see {@link JournalRows}.
+ */
 public final class JournalTables {
-  @SuppressWarnings("ArrayRecordComponent") // never compared
+  @SuppressWarnings("ArrayRecordComponent") // instances are never compared
   private record Stored(long number, byte[] body) {}
 
   private record Placement(long endOrder, long number) {}
@@ -35,7 +39,10 @@ public final class JournalTables {
       new RecordTable<>("journal_orders", Placement.class);
   private static final RecordTable<Named> VALUES = new RecordTable<>("journal_values", Named.class);
 
-  /** H2 keeps a whole result in memory, and this many of the largest records have 5 MB. */
+  /**
+   * The number of journal records that one query reads. H2 keeps a whole result in memory, and
+   * eight records of the largest size take 5 MB.
+   */
   public static final int RECORDS_PER_QUERY = 8;
 
   private JournalTables() {}
@@ -46,7 +53,10 @@ public final class JournalTables {
         records.stream().map(one -> new Stored(one.number(), CborWriter.bytes(one))).toList());
   }
 
-  /** Writes what follows from consecutive records, and only the last value under each name. */
+  /**
+   * Updates {@code journal_orders} and {@code journal_values} for consecutive records. If several
+   * of the records set the same named value, only the last value is written.
+   */
   static void write(Connection transaction, List<JournalRows> added) throws SQLException {
     List<Placement> placements = new ArrayList<>();
     Map<UUID, Named> values = new LinkedHashMap<>();
@@ -66,7 +76,7 @@ public final class JournalTables {
     return one(connection, "ORDER BY number DESC LIMIT 1");
   }
 
-  /** The written records with these numbers. */
+  /** Returns the records with these numbers, as far as H2 contains them. */
   public static List<JournalRecord> numbered(Connection connection, Long[] numbers)
       throws SQLException {
     return records(connection, "WHERE number = ANY(?)", (Object) numbers);
@@ -77,19 +87,25 @@ public final class JournalTables {
     return one(connection, "WHERE number = ?", number);
   }
 
-  /** The length of a written record, which is not decoded, or 0 if there is no such record. */
+  /**
+   * Returns the length in bytes of a stored record without decoding it, or 0 if there is no such
+   * record.
+   */
   static int length(Connection connection, long number) throws SQLException {
     String sql = "SELECT OCTET_LENGTH(body) FROM journal WHERE number = ?";
     return Sql.query(connection, sql, rows -> rows.next() ? rows.getInt(1) : 0, number);
   }
 
-  /** The next few records from a number on. */
+  /** Returns up to {@link #RECORDS_PER_QUERY} records, beginning with the record {@code number}. */
   public static List<JournalRecord> from(Connection connection, long number) throws SQLException {
     return records(
         connection, "WHERE number >= ? ORDER BY number LIMIT ?", number, RECORDS_PER_QUERY);
   }
 
-  /** The encodings of as many consecutive records as one {@link ByteBudget} admits. */
+  /**
+   * Returns the encoded bytes of consecutive records, beginning with the record {@code first}. It
+   * returns as many records as fit into one {@link ByteBudget}.
+   */
   static List<byte[]> stored(Connection connection, long first) throws SQLException {
     Sql.Reader<List<byte[]>> page =
         rows -> {
@@ -108,14 +124,20 @@ public final class JournalTables {
     return Sql.queryLazily(connection, sql, page, first);
   }
 
-  /** The number of the first record that has placed this order or a later one, or -1. */
+  /**
+   * Returns the number of the first record that placed this order or a later order, or -1 if there
+   * is no such record.
+   */
   static long placingFrom(Connection connection, long order) throws SQLException {
     Placement next =
         PLACEMENTS.find(connection, "WHERE end_order > ? ORDER BY end_order LIMIT 1", order);
     return next == null ? -1 : next.number();
   }
 
-  /** The record that has placed an order. A purchase without a customer has none. */
+  /**
+   * Returns the record that placed an order. The result is empty for a plain purchase, which has no
+   * customer, pools or sale times, because such a purchase writes no record.
+   */
   public static Optional<JournalRecord> placing(Connection connection, long order)
       throws SQLException {
     return record(connection, placingFrom(connection, order))
@@ -132,8 +154,11 @@ public final class JournalTables {
   }
 
   /**
-   * Checks about this many records against their running hash, and that their keys lead to them.
-   * Returns the number of the next record, or 0 after the last one.
+   * Checks about {@code count} records for damage, beginning with the record {@code from}. Each
+   * record must match its running hash. If it has an idempotency key, a lookup of that key must
+   * find the record.
+   *
+   * @return the number of the next record to check, or 0 after the last record
    */
   static long check(Connection connection, JournalLists lists, long from, int count)
       throws SQLException {
@@ -179,7 +204,10 @@ public final class JournalTables {
     return records;
   }
 
-  /** In this form the database records the damage, so the next start rebuilds the file. */
+  /**
+   * Creates the exception for a damaged record. It is wrapped in an {@link SQLException}, because
+   * the database then marks the file as damaged, and the next start rebuilds the file.
+   */
   private static SQLException damaged(String what) {
     return new SQLException(new DamagedFileException(what + ": the file is damaged"));
   }

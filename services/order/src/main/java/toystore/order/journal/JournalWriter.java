@@ -6,21 +6,33 @@ import toystore.internal.stored.journal.JournalEntry;
 import toystore.internal.stored.journal.JournalRecord;
 import toystore.internal.stored.journal.WentBack;
 
-/** Adds records to the journal for one entry of the order log. Uses neither storage nor network. */
+/**
+ * Adds records to the journal while a replica applies one entry of the Raft log. This class uses
+ * neither storage nor network itself.
+ */
 public final class JournalWriter {
-  /** The rest of the order log. */
+  /**
+   * Access to the replica's state outside the journal: its orders, and the holds that may not be
+   * used any more.
+   */
   public interface Orders {
     long nextNumber();
 
     boolean hasOrder(UUID orderId);
 
-    /** Whether no new order may have this id any more. */
+    /**
+     * Returns whether new orders may no longer use this id. This applies to an id that is derived
+     * from an idempotency key alone, once each client has its own keys.
+     */
     boolean isOutdated(UUID orderId);
 
-    /** Whether the log has decided, or may have decided, that nothing can use this hold. */
+    /**
+     * Returns whether a hold must not be used. That is the case if an earlier entry has released
+     * the hold, or if the hold is so old that the record of such a release may have been deleted.
+     */
     boolean isVoid(UUID holdId, long askedAtMs);
 
-    /** Adds a record to the book, and places its orders. */
+    /** Adds a record to the journal, and places the orders that the record contains. */
     void append(JournalRecord record);
   }
 
@@ -39,31 +51,50 @@ public final class JournalWriter {
     return orders;
   }
 
-  /** The time of the log at this entry, in milliseconds since 1970. */
+  /**
+   * Returns the time of this entry on the Raft log's own clock, in milliseconds since 1970. This
+   * clock never goes back, and is the same on all replicas.
+   */
   public long timeMs() {
     return stamp.timeMs();
   }
 
-  /** The leader's wall clock at this entry, which is only for people. */
+  /**
+   * Returns the leader's wall-clock time when it proposed this entry. This time is only for
+   * display.
+   */
   public long wallMs() {
     return stamp.wallMs();
   }
 
-  /** Begins the journal, and notes the time of a restore, unless this has happened. */
+  /**
+   * Appends a {@code Begun} record if the journal is empty, or if it ends with the records of a
+   * restore. After a restore, the time of this record serves as the time of the restore.
+   */
   public void begin() {
     if (book.count() == 0 || book.endsWithRestore()) {
       append(new JournalEntry.Begun());
     }
   }
 
-  /** Raises the feature level, unless the store has reached this one. */
+  /**
+   * Appends a record that raises the store's feature level, unless the store already has this level
+   * or a higher level.
+   */
   public void raise(int level) {
     if (level > book.level()) {
       append(new JournalEntry.LevelRaised(level));
     }
   }
 
-  /** Stops sales, or lets them go on. A stop that was found before an acceptance is ignored. */
+  /**
+   * Records either a detected rollback, which stops sales, or an operator's acceptance of the loss,
+   * which resumes sales.
+   *
+   * <p>A report of a rollback is ignored if sales are already stopped. It is also ignored if it is
+   * outdated, because the store was restored or a loss was accepted after the rollback was
+   * detected.
+   */
   public void note(WentBack.Report report) {
     if (report.loss().accepted()
         || book.goingBack().equals(new WentBack.State(report.history(), false))) {

@@ -9,7 +9,10 @@ import toystore.internal.stored.journal.JournalRecord;
 import toystore.internal.stored.journal.OrderCancelled;
 import toystore.replica.RecordTable;
 
-/** Gives each refund a plain row, for the SQL in docs/reference/tables.md. No node needs them. */
+/**
+ * Writes one plain SQL row for each refund, so that people can query the refunds in the H2 file as
+ * docs/reference/tables.md describes. The store itself does not need these rows.
+ */
 public final class RefundTable implements DerivedTables {
   private record Row(
       long journalNumber,

@@ -1,4 +1,6 @@
-/** The journal of one replica, which knows each feature only as entries and tables. */
+/**
+ * The journal of one replica and its H2 tables, without the rules of the features that write to it.
+ */
 @NullMarked
 package toystore.order.journal;
 

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The wall-clock times at which this replica applied its newest entries with orders. They are for
- * people to read, and no decision depends on them.
+ * The wall-clock times at which this replica applied the most recent Raft log entries that placed
+ * orders. The times are only for display, and no decision depends on them.
  */
 public final class ApplyTimes {
   private static final int MAX_ENTRIES = 4_096;
@@ -26,8 +26,8 @@ public final class ApplyTimes {
   }
 
   /**
-   * When this replica applied the entry with this index, in milliseconds since 1970. Null if that
-   * was too many entries ago, or if this process has not applied the entry.
+   * Returns when this replica applied the entry with this index, in milliseconds since 1970.
+   * Returns null if the entry is too old to be remembered, or if this process has not applied it.
    */
   public synchronized @Nullable Long of(long index) {
     for (int i = 0; i < MAX_ENTRIES; i++) {

@@ -27,7 +27,12 @@ import toystore.protocol.api.Price;
 import toystore.protocol.api.Refund;
 
 /**
- * Makes the full views of orders. Consecutive orders of a checkout need one read. Not thread-safe.
+ * Builds the API's views of orders and refunds. It completes an order's row with data from the
+ * journal, such as the customer and the payment. It caches the last checkout record that it read,
+ * so consecutive orders of one checkout need only one read. Not thread-safe.
+ *
+ * <p>An order's <i>payment label</i> says how the seller's staff took the money, for example
+ * "cash". An order that was paid through the shop has no payment label.
  */
 public final class FullOrders {
   private final Journal.View journal;
@@ -37,7 +42,7 @@ public final class FullOrders {
     this.journal = journal;
   }
 
-  /** The view for a client that may not learn who has bought. */
+  /** Returns the view of an order for a client that is not allowed to see who bought it. */
   public static Order withoutBuyer(LoggedOrder order) {
     return view(order, null, null);
   }
@@ -46,7 +51,10 @@ public final class FullOrders {
     return view(order, placed(order.sale()), null);
   }
 
-  /** Like {@link #withBuyer}, and with how the order was paid and what is refunded of it. */
+  /**
+   * Returns the same view as {@link #withBuyer}, and adds how the order was paid and how much money
+   * has been refunded.
+   */
   public Order withPayment(LoggedOrder order) {
     BigDecimal refunded =
         journal.list(OrderCancelled.of(order.number()), -1, Integer.MAX_VALUE).stream()
@@ -55,7 +63,10 @@ public final class FullOrders {
     return view(order, placed(order.sale()), refunded);
   }
 
-  /** An order with its customer and the pools that it took, whatever its product uses today. */
+  /**
+   * Returns an order with its customer and the pools from which it took units. These are the pools
+   * at the time of the sale, even if the product uses other pools today.
+   */
   public BoughtOrder bought(LoggedOrder order) {
     if (!CheckoutIds.isFromJournal(order.holdId())) {
       return new BoughtOrder(order.sale(), null);
@@ -63,7 +74,10 @@ public final class FullOrders {
     return bought(order, placing(order.number()).checkout());
   }
 
-  /** Like {@link #bought(LoggedOrder)}, given the checkout that has placed the order. */
+  /**
+   * Like {@link #bought(LoggedOrder)}, for a caller that already has the checkout that placed the
+   * order.
+   */
   public static BoughtOrder bought(LoggedOrder order, CheckoutRow checkout) {
     List<PoolUse> uses =
         PoolShare.usesOf(checkout.shares(), (int) (order.number() - checkout.firstOrder()));
@@ -71,16 +85,17 @@ public final class FullOrders {
         order.sale(), checkout.customer(), uses.isEmpty() ? null : uses, null, null, null);
   }
 
-  /** Whether an order has taken units of a pool. */
+  /** Returns whether an order took units from a pool. */
   public boolean hasTakenFrom(String pool, LoggedOrder order) {
     List<PoolUse> uses = bought(order).uses();
     return uses != null && uses.stream().anyMatch(use -> use.name().equals(pool));
   }
 
   /**
-   * All fields of the cancellation in a record.
+   * Returns the complete view of the cancellation that a journal record contains.
    *
-   * @param checkout the id of the checkout that has placed the order, if the answer shows it
+   * @param checkout the id of the checkout that placed the order, or null to leave it out of the
+   *     view
    */
   public Refund refund(JournalRecord record, @Nullable String checkout) {
     OrderCancelled made = (OrderCancelled) record.entry();
@@ -96,7 +111,10 @@ public final class FullOrders {
             null);
   }
 
-  /** The first part of a refund. */
+  /**
+   * Returns the first part of the refund to which a cancellation belongs. A refund that is paid in
+   * several ways has one record for each part.
+   */
   private OrderCancelled first(OrderCancelled made) {
     RefundRow row = made.refund();
     if (row == null || row.partOf() == null) {
@@ -106,7 +124,11 @@ public final class FullOrders {
     return (OrderCancelled) journal.entry(journal.list(all, -1, row.partOf()).getLast());
   }
 
-  /** The pool whose call-off has this refund's label. A later call-off changes no event. */
+  /**
+   * Returns the pool whose call-off caused a refund, or null. Such a refund has the call-off's
+   * identifier in its field {@code once}. A call-off that began after the refund's record {@code
+   * number} is ignored, so that the refund's event in the feed never changes.
+   */
   private @Nullable String calledOff(OrderCancelled made, long number) {
     RefundRow refund = made.refund();
     String once = refund == null ? null : refund.once();
@@ -114,18 +136,20 @@ public final class FullOrders {
     return first == null || first.number() > number ? null : ((PoolCalledOff) first.entry()).pool();
   }
 
-  /** The id of the checkout that has placed an order, or null if a purchase has. */
+  /**
+   * Returns the id of the checkout that placed an order, or null if a purchase placed the order.
+   */
   public @Nullable String checkoutOf(OrdersSince.Sale order) {
     return CheckoutIds.isFromJournal(order.holdId()) ? idOf(placing(order.number())) : null;
   }
 
-  /** The label of an order, or null if the shop has taken its money. */
+  /** Returns the payment label of an order, or null if the order was paid through the shop. */
   public @Nullable String paidBy(OrdersSince.Sale order) {
     CheckoutEntry placed = placed(order);
     return placed == null ? null : PaidBy.of(placed.checkout());
   }
 
-  /** The number of the order that was exchanged for this one, or null. */
+  /** Returns the number of the earlier order that this order replaced in an exchange, or null. */
   public @Nullable Long exchangeOf(OrdersSince.Sale order) {
     CheckoutEntry placed = placed(order);
     return placed == null ? null : placed.checkout().exchangeOf();
@@ -135,7 +159,10 @@ public final class FullOrders {
     return CheckoutIds.isFromJournal(order.holdId()) ? placing(order.number()) : null;
   }
 
-  /** About how many bytes {@link #checkoutOf} would read now. */
+  /**
+   * Estimates how many bytes {@link #checkoutOf} would read from the journal for this order.
+   * Returns 0 if the record is cached, or if the order has no record.
+   */
   public int bytesOfCheckout(OrdersSince.Sale order) {
     return CheckoutIds.isFromJournal(order.holdId()) && !hasRead(order.number())
         ? journal.bytesOfPlacing(order.number())
@@ -157,7 +184,10 @@ public final class FullOrders {
     return placed instanceof CheckoutEntry.Purchased ? null : placed.checkout().id().toString();
   }
 
-  /** Only a view with the refunds has the payment. */
+  /**
+   * Builds the view of an order. If {@code refunded} is null, the view also leaves out the payment
+   * label and the exchanged order.
+   */
   private static Order view(
       LoggedOrder order, @Nullable CheckoutEntry placed, @Nullable BigDecimal refunded) {
     CheckoutRow checkout = placed == null ? null : placed.checkout();

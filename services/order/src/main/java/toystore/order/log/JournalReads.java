@@ -15,13 +15,19 @@ import toystore.order.journal.Journal;
 import toystore.replica.ReadGuard;
 import toystore.replica.Replica;
 
-/** Answers the queries of all features that read pages of the journal. */
+/**
+ * Serves pages of the journal, and runs the features' queries that read journal records. All these
+ * reads share one limit on concurrency.
+ */
 public final class JournalReads {
   private final ReadGuard guard;
   private final Journal.View journal;
   private final Duration timeout;
 
-  /** A page of the largest checkouts needs several megabytes. */
+  /**
+   * Allows only two reads at a time, because a page of the largest checkouts needs several
+   * megabytes of memory.
+   */
   private final Bulkhead reads = new Bulkhead(2, "reads of checkouts");
 
   public JournalReads(Replica<OrderLog> replica, Duration timeout) {
@@ -40,7 +46,11 @@ public final class JournalReads {
     return reads.run(() -> new JournalRecord.Page(journal.page(from, journal.count())));
   }
 
-  /** Passes on the records that H2 has without decoding them, which is most of the work. */
+  /**
+   * Returns a page of records by copying their encoded bytes from H2. This avoids decoding the
+   * records, which would be most of the work. If H2 does not have the record {@code from} yet, the
+   * page is read in the ordinary way.
+   */
   private Encoded<JournalRecord.Page> storedPage(long from) throws Exception {
     List<byte[]> stored = reads.run(() -> journal.stored(from));
     CborValue page =
@@ -48,7 +58,10 @@ public final class JournalReads {
     return new Encoded<>(CborWriter.bytes(page));
   }
 
-  /** Any replica answers a query once it has applied all committed entries. */
+  /**
+   * Wraps a feature's query so that any replica can answer it. The handler waits until this replica
+   * has applied all committed entries, and then runs the query within the concurrency limit.
+   */
   public <Q, T> CallHandler<Q, Encoded<Found<T>>> handler(CallHandler<Q, Found<T>> query) {
     return (request, call) -> {
       guard.awaitCurrent(call, timeout);

@@ -49,11 +49,18 @@ import toystore.replica.LogClock;
 import toystore.replica.MissedStateFetcher;
 
 /**
- * The order log of one replica: consecutively numbered orders, and tombstones of holds to which no
- * order may refer. Entries are applied in memory and written to H2 later.
+ * The replicated state of one order replica. It consists of the consecutively numbered orders, the
+ * journal, and the tombstones. A tombstone marks a hold that no order may ever use. The entries of
+ * the Raft log are applied in memory, and their changes are written to H2 later.
+ *
+ * <p>The <i>log time</i> is the latest timestamp in the applied entries. It never goes back, and is
+ * the same on all replicas; see {@link LogClock}.
  */
 public final class OrderLog implements ReplicatedState, LeadershipListener {
-  /** The calls of {@link #betweenEntries}, behind which an entry would wait. */
+  /**
+   * The number of running calls of {@link #betweenEntries}. These calls take the lock, so applying
+   * an entry may block while the number is positive.
+   */
   private final AtomicInteger readers = new AtomicInteger();
 
   private final Database database;
@@ -77,14 +84,17 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
   /** The last term in which this replica has led. */
   private volatile long ownTerm;
 
-  /** The term of the last entry that carried a time. */
+  /**
+   * The Raft term of the last applied entry that contained a command, and therefore a timestamp.
+   */
   private long timedTerm;
 
   /**
-   * Opens the order log in an H2 file, and checks the newest rows of the file.
+   * Opens the state in an H2 file, and checks the newest rows of the file.
    *
-   * @param otherReplicas where to fetch missed orders
-   * @param features makes the features for the journal in this file
+   * @param otherReplicas the source of missed orders: the other replicas, or a backup during a
+   *     restore
+   * @param features creates the features, given the journal of this file
    * @throws DamagedFileException if a row is missing or was changed after it was written
    */
   public OrderLog(
@@ -186,13 +196,16 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
     }
     writer.append(position, changes);
     if (archived() > archived) {
-      // With several ranges in one transaction, the file would grow much more for a while.
+      // This entry has dropped archived orders, so write it to H2 at once. If one transaction
+      // dropped several ranges of orders, the H2 file would temporarily grow much more.
       var _ = writer.drain();
     }
     return result;
   }
 
-  /** Logs each order that this replica gets from now on. */
+  /**
+   * Makes this replica write a line to the request log for each order that it applies or fetches.
+   */
   public OrderLog logTo(RequestLog log) {
     requestLog = log;
     return this;
@@ -208,13 +221,14 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
   }
 
   /**
-   * Fetches missed orders page by page, so that memory use does not grow with the number of missed
-   * orders. After an interruption, the next install continues after the last page that was
-   * installed.
+   * Fetches missed orders from another member page by page, so that memory use does not grow with
+   * the number of missed orders. After an interruption, the next call continues after the last page
+   * that was installed.
    *
-   * <p>Until the last page is installed, the state contains orders beyond its position. Its time,
-   * tombstones and prune horizon still correspond to this position. Entries can still be applied to
-   * such a state: an entry whose order is already present counts as a duplicate of that order.
+   * <p>Until the last page is installed, the state contains orders from entries after its applied
+   * Raft log position. The log time, the tombstones and the time up to which tombstones were pruned
+   * still correspond to the applied position. Entries can still be applied to such a state: an
+   * entry whose order is already present is treated as a duplicate of that order.
    */
   @Override
   public LogPosition install(String member) throws IOException {
@@ -226,7 +240,11 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
     return reached;
   }
 
-  /** Records that changes after this position may have been lost. */
+  /**
+   * Appends the journal record that marks a restore, which means that changes after this position
+   * may have been lost. Then lets the features append their own records for the restore, and writes
+   * all records to H2.
+   */
   public synchronized void markRestored(LogPosition position) {
     JournalRecord record = journal().last();
     JournalRecord.Stamp last = record == null ? new JournalRecord.Stamp(0, 0, 0) : record.stamp();
@@ -243,8 +261,9 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
   }
 
   /**
-   * Holds the lock until the page is in H2. Otherwise, the log could give an order number of this
-   * page to another entry.
+   * Installs one page of missed orders, and returns the Raft log position that H2 has reached. This
+   * method holds the lock until the page is in H2. Otherwise, an entry that is applied in the
+   * meantime could take an order number that belongs to this page.
    */
   public synchronized LogPosition installPage(String member, OrderPage page) throws IOException {
     OrderPageInstall install = state.prepare(page);
@@ -257,8 +276,8 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
   }
 
   /**
-   * The next page for a replica that missed orders. The replica first gets the records of the
-   * journal that it lacks, then the archived orders, and then the other orders.
+   * Returns the next page for another replica that has missed orders. That replica first gets the
+   * journal records that it lacks, then the archived orders, and then the remaining orders.
    */
   public OrderPage missedAfter(OrderPage.Key known, int limit) {
     long number = known.orders() - 1;
@@ -282,8 +301,8 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
       return new OrderPage(position, time, false, List.of(), List.of(), List.of(), known)
           .withJournal(known, records);
     }
-    // This read needs no lock, because these rows never change. The log can apply entries
-    // meanwhile. Such an entry can drop rows, so the check for archived orders comes afterwards.
+    // This read needs no lock, because orders never change. But an entry that is applied during the
+    // read can drop archived orders, so the number of archived orders is checked again afterwards.
     List<LoggedOrder> rows =
         last == number || archived() > known.archived()
             ? List.of()
@@ -305,17 +324,23 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
         .withJournal(known, records);
   }
 
-  /** The number of orders that were archived and dropped. */
+  /** Returns the number of orders that were archived and dropped. */
   public long archived() {
     return state.archived().orders();
   }
 
-  /** Describes the archived orders. Reads one row for each entry that has dropped orders. */
+  /**
+   * Returns the totals of the archived orders. Reads one H2 row for each entry that has dropped
+   * orders.
+   */
   public ArchivedOrders archiveSummary() {
     return archived() == 0 ? ArchivedOrders.NONE : readArchive(ArchiveTables::summary);
   }
 
-  /** Reads the tables of archived orders after H2 has written all ranges that were applied. */
+  /**
+   * Runs a query on the tables of archived orders. First waits until H2 has committed every drop of
+   * orders that was applied in memory.
+   */
   private <T> T readArchive(DatabaseWork<T> query) {
     if (archived() > database.read(OrderTables::archived).orders()) {
       var _ = writer.drain().join();
@@ -327,7 +352,7 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
     return state.archived();
   }
 
-  /** The feature of this class, which the log must have. */
+  /** Returns the feature of the given class. Throws if there is no such feature. */
   public <F extends OrderFeature> F feature(Class<F> type) {
     return type.cast(features.stream().filter(type::isInstance).findFirst().orElseThrow());
   }
@@ -340,14 +365,21 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
     return journal.forClients();
   }
 
-  /** The numbers of orders and of records of the journal, between two entries. */
+  /**
+   * The number of orders and the number of journal records, both read while no entry was being
+   * applied.
+   */
   public record Counts(long orders, long records) {}
 
   public synchronized Counts counts() {
     return new Counts(head().orders(), journal().count());
   }
 
-  /** Runs a read that no entry may interrupt. It can use the views for the log. */
+  /**
+   * Runs a read under the lock, so that no entry is applied during the read. The read may use the
+   * H2 connection that is otherwise reserved for applying entries, for example through {@link
+   * Journal#forLog()}.
+   */
   public <T extends @Nullable Object> T betweenEntries(Supplier<T> read) {
     readers.incrementAndGet();
     try {
@@ -359,21 +391,28 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
     }
   }
 
-  /** Completes when H2 has committed all records of the journal up to this age in milliseconds. */
+  /**
+   * Returns a future that completes when H2 has committed all journal records that are at least
+   * {@code ageMs} milliseconds old.
+   */
   public CompletableFuture<?> journalWritten(long ageMs) {
-    // The lock waits for an entry that has added records, but has not queued them yet.
+    // Take the lock once. This waits for an entry that has added records in memory but has not yet
+    // queued them for H2.
     var _ = counts();
     return journal.hasUnwrittenFrom(nowMs() - ageMs)
         ? writer.commit()
         : CompletableFuture.completedFuture(true);
   }
 
-  /** The estimated time of the log, in milliseconds since 1970. */
+  /** Returns an estimate of the current log time, in milliseconds since 1970. */
   public long nowMs() {
     return clock.estimateMs();
   }
 
-  /** Adds one who learns of each record that this replica has made as the leader. */
+  /**
+   * Registers an observer that is called for each journal record whose command this replica
+   * proposed as the leader.
+   */
   public synchronized void onOwnRecord(Consumer<JournalRecord> observer) {
     onOwnRecord = onOwnRecord.andThen(observer);
   }
@@ -391,17 +430,20 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
     return verification;
   }
 
-  /** All orders that have been applied. */
+  /** Returns the number of applied orders, and the running hash of the last order. */
   public LogPrefix head() {
     return state.prefix();
   }
 
-  /** The position of the last entry that was applied. */
+  /** Returns the position of the last entry that was applied. */
   public synchronized LogPosition applied() {
     return state.applied();
   }
 
-  /** Learns which member leads in each term, so that {@code OrderHistoryReader} can tell it. */
+  /**
+   * Returns the listener that remembers which member leads in each term. {@code OrderHistoryReader}
+   * uses this to report under which leader an order was placed.
+   */
   public LeadershipListener leaderObserver() {
     return state.terms();
   }
@@ -414,7 +456,7 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
     return applyTimes;
   }
 
-  /** The latest time that a command of this log carries. */
+  /** Returns the log time: the latest timestamp of any applied command. */
   public long logTimeMs() {
     return state.logTimeMs();
   }
@@ -427,17 +469,19 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
     return state.tombstones().size();
   }
 
-  /** How many changes of rows have not been written to H2. */
+  /** Returns how many row changes have not been written to H2 yet. */
   public int pendingRows() {
     return writer.pending();
   }
 
-  /** The orders that were fetched from other members since this process started. */
+  /**
+   * Returns the ranges of orders that were fetched from other members since this process started.
+   */
   public List<FetchedOrders.Range> fetched() {
     return fetched.ranges();
   }
 
-  /** How many orders the file contained when it was opened. */
+  /** Returns how many orders the H2 file contained when it was opened. */
   public long ordersAtStart() {
     return ordersAtStart;
   }

@@ -28,21 +28,25 @@ import toystore.internal.stored.ticket.TicketStep;
 import toystore.internal.stored.token.TokenChange;
 
 /**
- * The commands of the order log. The leader that proposes a command puts everything into it that
- * the log itself does not determine (ids, prices, times), so that all replicas make the same
+ * The commands in the Raft log of the order replicas. The leader puts every input that is not part
+ * of the replicated state (ids, prices, times) into the command, so that all replicas make the same
  * change.
+ *
+ * <p>The <i>log time</i> is the latest {@link #timeMs} of the applied commands. A <i>tombstone</i>
+ * marks a hold that no order may ever use. To <i>void</i> a purchase means to place no order for
+ * it, because its hold cannot be used.
  */
 public sealed interface OrderLogCommand extends CborRecord {
   /**
-   * The time of the log when the leader proposed the command, as the leader estimated it, in
-   * milliseconds since 1970 ({@link toystore.replica.LogClock}).
+   * Returns the leader's estimate of the log time when it proposed the command, in milliseconds
+   * since 1970 ({@link toystore.replica.LogClock}).
    */
   long timeMs();
 
   /**
-   * A purchase for which the catalog holds stock.
+   * One purchase in a {@link Place} command. The catalog has already granted a hold for it.
    *
-   * @param askedAtMs a time that the log had reached before the leader asked for the hold
+   * @param askedAtMs a log time that had been reached before the leader asked for the hold
    */
   record Entry(
       UUID orderId,
@@ -53,7 +57,7 @@ public sealed interface OrderLogCommand extends CborRecord {
       long productVersion,
       long askedAtMs)
       implements CborRecord {
-    /** The entry for a purchase whose hold the catalog has granted. */
+    /** Creates the entry for a purchase whose hold the catalog has granted. */
     public static Entry of(
         PurchaseRequest purchase, UUID holdId, Hold.Granted granted, long askedAtMs) {
       return new Entry(
@@ -67,7 +71,7 @@ public sealed interface OrderLogCommand extends CborRecord {
     }
 
     /**
-     * The order that this entry becomes.
+     * Returns the order that this purchase becomes.
      *
      * @param before the running hash of the previous order
      */
@@ -94,8 +98,8 @@ public sealed interface OrderLogCommand extends CborRecord {
    * Decides the purchases of one batch. The result is a list with one {@link Outcome} for each
    * purchase, in the same order.
    *
-   * @param placedAtMs the time of the leader's wall clock, which the orders show to clients; null
-   *     if an older version wrote this entry; its orders then show the time of the log
+   * @param placedAtMs the leader's wall-clock time, which clients see as the time of the orders. It
+   *     is null if an older version wrote this command, and the orders then get the log time
    */
   @CborTag(6)
   record Place(long timeMs, @Nullable Long placedAtMs, List<Entry> entries)
@@ -117,8 +121,9 @@ public sealed interface OrderLogCommand extends CborRecord {
   }
 
   /**
-   * Decides the outcomes of doubtful holds (holds whose outcome the catalog does not know). The
-   * result is a {@link Hold.Report}.
+   * Decides the outcomes of holds whose outcome the catalog has not learned in time. A hold that an
+   * order uses is reported as settled. A hold that nothing uses gets a tombstone, and is reported
+   * as released. The result is a {@link Hold.Report}.
    */
   @CborTag(5)
   record Resolve(long timeMs, List<Hold.InDoubt> holds) implements OrderLogCommand {
@@ -134,34 +139,37 @@ public sealed interface OrderLogCommand extends CborRecord {
   }
 
   /**
-   * Deletes the tombstones from before a time, and moves the prune horizon forward to this time.
-   * From then on, the log voids each entry whose hold was requested before the horizon. The result
-   * is the new prune horizon in milliseconds since 1970.
+   * Deletes the tombstones from before the log time {@code beforeMs}, which becomes the <i>prune
+   * horizon</i>. From then on, each purchase whose hold was requested before the horizon is voided,
+   * because its tombstone may have been deleted. The result is the new prune horizon in
+   * milliseconds since 1970.
    */
   @CborTag(3)
   record Prune(long timeMs, long beforeMs) implements OrderLogCommand {}
 
   /**
-   * Changes nothing. Replicas can be compared at the index of this entry. The result is the number
-   * of orders in the log before this entry.
+   * A command that only advances the log time. Its index gives a point at which replicas can be
+   * compared. The result is the number of orders before this command.
    */
   @CborTag(4)
   record Fence(long timeMs) implements OrderLogCommand {}
 
   /**
-   * Drops the orders from {@code first} up to {@code end}, exclusively, which an operator has
-   * archived. The command changes nothing unless exactly the orders before {@code first} were
-   * dropped earlier, and the last of the orders has the given running hash. The result is the
-   * number of all dropped orders.
+   * Drops the orders in {@code [first, end)}, which an operator has archived. The command changes
+   * nothing unless exactly the orders before {@code first} were dropped earlier, and order {@code
+   * end - 1} has the given running hash. The result is the total number of dropped orders.
    *
-   * @param hash the running hash of this order in the archive, in lower-case hex
+   * @param hash the running hash that order {@code end - 1} has in the archive, in lower-case hex
    */
   @CborTag(7)
   record Archive(long timeMs, long first, long end, String hash) implements OrderLogCommand {}
 
-  /** A command that adds records to the journal. The first one also begins the journal. */
+  /**
+   * A command that adds records to the journal. If the journal is empty, the command first adds the
+   * journal's initial record.
+   */
   sealed interface ToJournal extends OrderLogCommand {
-    /** The leader's wall clock, which orders and tokens show to clients. */
+    /** Returns the leader's wall-clock time, which clients see in orders and access tokens. */
     long wallMs();
   }
 
@@ -175,7 +183,10 @@ public sealed interface OrderLogCommand extends CborRecord {
   record Sell(long timeMs, long wallMs, List<CheckoutStep> steps, List<Long> due)
       implements ToJournal {}
 
-  /** Changes the access tokens. It has no tag of its own; see {@link SellOrTokens}. */
+  /**
+   * Changes the access tokens. This command has no CBOR tag of its own, but shares the tag and the
+   * encoding of {@link Sell}; see {@link SellOrTokens}.
+   */
   record ChangeTokens(long timeMs, long wallMs, List<TokenChange> changes) implements ToJournal {
     @Override
     public byte[] encode() {
@@ -185,11 +196,17 @@ public sealed interface OrderLogCommand extends CborRecord {
     }
   }
 
-  /** Raises the feature level above that of checkouts. */
+  /**
+   * Raises the store's feature level, which selects the rules by which replicas apply commands. It
+   * is only used for levels above {@code FeatureLevel.CHECKOUTS}.
+   */
   @CborTag(9)
   record RaiseLevel(long timeMs, long wallMs, int level) implements ToJournal {}
 
-  /** Serves the queues. The result is a list with one {@link QueueRound.Outcome}. */
+  /**
+   * Executes the changes that the leader has planned for the queues of waiting checkouts, such as
+   * draws, turns and expiries. The result is a list with one {@link QueueRound.Outcome}.
+   */
   @CborTag(10)
   record Serve(long timeMs, long wallMs, QueueRound round) implements ToJournal {}
 
@@ -197,17 +214,22 @@ public sealed interface OrderLogCommand extends CborRecord {
   @CborTag(11)
   record ChangeTickets(long timeMs, long wallMs, List<TicketStep> steps) implements ToJournal {}
 
-  /** Gives the store the secret of its codes, unless it has one. */
+  /**
+   * Stores the secret from which ticket codes are derived, unless the store already has a secret.
+   */
   @CborTag(12)
   record SetSecret(long timeMs, long wallMs, TicketSecret secret) implements ToJournal {}
 
   /**
-   * Makes one step of a call-off, unless another one has come first. The result is a list with one
-   * Boolean, which says whether the step was made.
+   * Executes one step of a call-off. The command has no effect if the pool's call-off has changed
+   * since the leader read it. The result is a list with one Boolean, which says whether the step
+   * was executed.
    *
-   * @param before the pool's newest call-off as the leader has read it, or null
-   * @param next the call-off after the step. Its {@code first} is 0 if it begins here
-   * @param orders those that get their refund in this step
+   * @param before the newest state of the pool's call-off that the leader has read, or null if the
+   *     pool was never called off
+   * @param next the state of the call-off after the step. Its field {@code first} is 0 if this step
+   *     begins the call-off
+   * @param orders the orders that this step refunds
    */
   @CborTag(20)
   record RefundPool(
@@ -219,27 +241,36 @@ public sealed interface OrderLogCommand extends CborRecord {
       @Nullable String by)
       implements ToJournal {}
 
-  /** Records a payout. The result is a list with one Boolean, which says whether it is new. */
+  /**
+   * Records that staff have paid out the refunds that were owed for an order. The result is a list
+   * with one Boolean, which says whether this command recorded a new payout.
+   */
   @CborTag(21)
   record PayOut(long timeMs, long wallMs, PayoutMessage request) implements ToJournal {}
 
-  /** Notes that the store has gone back, or that an operator accepts this. */
+  /**
+   * Records that the store was rolled back, which stops sales, or that an operator accepts the
+   * loss, which resumes sales.
+   */
   @CborTag(22)
   record NoteLoss(long timeMs, long wallMs, WentBack.Report report) implements ToJournal {}
 
-  /** The log's decision about an {@link Entry}. */
+  /** The result of applying one purchase ({@link Entry}) of a {@link Place} command. */
   sealed interface Outcome {}
 
-  /** The entry became the order with this number. */
+  /** The purchase became the order with this number. */
   record Numbered(long number) implements Outcome {}
 
-  /** The log already contained an order with the order id of the entry. */
+  /** An order with the same order id already existed. */
   record Duplicate(PlacedOrder row) implements Outcome {}
 
-  /** The hold was released earlier, and no order can ever refer to it. */
+  /**
+   * The purchase was voided, and no order can ever use its hold. Usually the reason is that the
+   * hold was released earlier.
+   */
   record Voided() implements Outcome {}
 
-  /** One byte for the kind of command, then CBOR. */
+  /** Encodes this command as one byte for its kind, followed by CBOR. */
   default byte[] encode() {
     return CborWriter.bytes(RecordCodec.tag(getClass()), this);
   }

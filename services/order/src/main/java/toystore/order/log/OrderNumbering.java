@@ -6,43 +6,49 @@ import toystore.internal.message.purchase.PurchaseRequest;
 import toystore.internal.stored.order.PlacedOrder;
 
 /**
- * The decisions of the order log, described in docs/internals/design/purchase.md. They use neither
- * storage nor network, so that a test can explore every sequence of messages with the production
- * code.
+ * The rules that decide whether a purchase with a hold becomes an order, as
+ * docs/internals/design/purchase.md describes them. They use neither storage nor network, so that a
+ * test can explore every sequence of messages with the production code.
+ *
+ * <p>A <i>tombstone</i> marks a hold that no order may ever use. An {@link OrderLogCommand.Entry}
+ * is one purchase for which the catalog has granted a hold.
  */
 public final class OrderNumbering {
   private OrderNumbering() {}
 
-  /** The state of the log at one index. */
+  /** The orders and tombstones of a replica at one index of the Raft log. */
   interface LogView {
-    /** The number of the next order. */
+    /** Returns the number of the next order. */
     long nextNumber();
 
-    /** The order with this id, or null. */
+    /** Returns the order with this id, or null. */
     @Nullable PlacedOrder byOrderId(UUID orderId);
 
-    /** Whether the log has decided that no order may ever refer to this hold. */
+    /** Returns whether this hold has a tombstone. */
     boolean isTombstoned(UUID holdId);
 
-    /** The prune horizon: tombstones from before this time have been deleted. */
+    /** Returns the prune horizon: tombstones from before this time have been deleted. */
     long prunedBeforeMs();
 
-    /** Whether the takeover has ended the time in which a new order could have this id. */
+    /**
+     * Returns whether new orders may no longer use this id. This applies to an id that is derived
+     * from an idempotency key alone, once each client has its own keys (see {@code ClientKeys}).
+     */
     default boolean isOutdated(UUID orderId) {
       return false;
     }
   }
 
-  /** Whether an entry becomes an order, and if not, why. */
+  /** The decision whether a purchase becomes an order, and if not, why. */
   sealed interface Decision {}
 
-  /** The entry becomes the order with this number. */
+  /** The purchase becomes the order with this number. */
   record Append(long number) implements Decision {}
 
-  /** The entry changes nothing, because the log already contains its order id. */
+  /** The purchase changes nothing, because an order with its order id already exists. */
   record Repeat(PlacedOrder row) implements Decision {}
 
-  /** The entry changes nothing, because no order may refer to its hold any more. */
+  /** The purchase changes nothing, because its hold or its order id may not be used any more. */
   record Refuse() implements Decision {}
 
   static Decision decide(LogView log, OrderLogCommand.Entry entry) {
@@ -56,32 +62,40 @@ public final class OrderNumbering {
     return new Append(log.nextNumber());
   }
 
-  /** If the hold was requested before the prune horizon, its tombstone may have been deleted. */
+  /**
+   * Returns whether no order may use a hold. That is the case if the hold has a tombstone. It is
+   * also the case if the hold was requested before the prune horizon, because its tombstone may
+   * have been deleted.
+   */
   static boolean isVoid(LogView log, UUID holdId, long askedAtMs) {
     return log.isTombstoned(holdId) || askedAtMs < log.prunedBeforeMs();
   }
 
   /**
-   * Whether the order for which a doubtful hold was made refers to this hold. No other order can
-   * refer to the hold, so the hold needs a tombstone if this method returns false.
+   * Returns whether the order with this id exists and uses this hold. The catalog asks this about a
+   * hold whose outcome it has not learned. The hold was made for this order id, so no other order
+   * can use it. If this method returns false, the caller must give the hold a tombstone.
    */
   static boolean settles(LogView log, UUID holdId, UUID orderId) {
     PlacedOrder row = log.byOrderId(orderId);
     return row != null && row.refersTo(holdId);
   }
 
-  /** Whether the hold that was made for an entry has to be released after this outcome. */
+  /**
+   * Returns whether the leader must release the hold that it requested for a purchase, given the
+   * purchase's outcome.
+   */
   public static boolean releasesOwnHold(OrderLogCommand.Outcome outcome, UUID holdId) {
     return switch (outcome) {
       case OrderLogCommand.Numbered numbered -> false;
-      // The log may contain the same entry twice. The order then refers to this hold, so the hold
-      // must not be released.
+      // The Raft log may contain the same purchase twice with the same hold. The existing order
+      // then uses this hold, so the hold must not be released.
       case OrderLogCommand.Duplicate duplicate -> !duplicate.row().refersTo(holdId);
       case OrderLogCommand.Voided voided -> true;
     };
   }
 
-  /** The answer to a purchase whose order id the log already contains. */
+  /** Returns the answer to a purchase whose order id already belongs to the order {@code row}. */
   public static PurchaseRequest.Answer replay(PlacedOrder row, PurchaseRequest purchase) {
     return row.matches(purchase)
         ? new PurchaseRequest.Placed(row.number(), row.productVersion(), true, row.proof())

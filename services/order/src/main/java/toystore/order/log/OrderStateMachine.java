@@ -36,8 +36,13 @@ import toystore.order.log.table.Tombstones;
 import toystore.order.log.table.UnwrittenOrders;
 
 /**
- * Applies the commands of the order log in memory and collects the changes of rows that they make.
- * The lock of {@link OrderLog} guards this class, except for {@link #prefix}, {@link #archived},
+ * Applies the commands of the order replicas' Raft log in memory, and collects the row changes that
+ * must later be written to H2.
+ *
+ * <p>The <i>log time</i> is the latest timestamp in the applied commands. A <i>tombstone</i> marks
+ * a hold that no order may ever use.
+ *
+ * <p>The lock of {@link OrderLog} guards this class, except for {@link #prefix}, {@link #archived},
  * {@link #logTimeMs}, {@link #isOutdated} and {@link #lookup}.
  */
 final class OrderStateMachine implements OrderNumbering.LogView {
@@ -58,7 +63,7 @@ final class OrderStateMachine implements OrderNumbering.LogView {
   /**
    * Creates a state machine with the state that an H2 file contains.
    *
-   * @param applied the log position whose state the file contains
+   * @param applied the position of the last Raft log entry whose changes the file contains
    */
   OrderStateMachine(
       Database database,
@@ -89,7 +94,7 @@ final class OrderStateMachine implements OrderNumbering.LogView {
     return prefix;
   }
 
-  /** The orders that were archived and dropped. */
+  /** Returns the count and the running hash of the orders that were archived and dropped. */
   LogPrefix archived() {
     return archived;
   }
@@ -111,8 +116,8 @@ final class OrderStateMachine implements OrderNumbering.LogView {
   }
 
   /**
-   * Notes that H2 has committed the changes up to a position. The writer thread calls this method
-   * without the lock.
+   * Frees the in-memory copies of the rows that H2 has committed up to a position. The thread that
+   * writes to H2 calls this method without the lock.
    */
   void persisted(LogPosition position) {
     unwritten.persisted(position.index());
@@ -151,8 +156,8 @@ final class OrderStateMachine implements OrderNumbering.LogView {
           case OrderLogCommand.Fence fence -> prefix.orders();
           case OrderLogCommand.Archive archive -> archive(archive, changes);
         };
-    // Write the time even if no row changed. Later rows can contain this time, so a replica must
-    // still know it after a restart to write the same rows as the other replicas.
+    // Write the log time even if no row changed. Later rows can contain this time, so a replica
+    // must still have it after a restart in order to write the same rows as the other replicas.
     if (!changes.isEmpty() || logTimeMs != before) {
       changes.add(time());
     }
@@ -192,7 +197,9 @@ final class OrderStateMachine implements OrderNumbering.LogView {
     Journal.View book = journal.forLog();
     JournalRecord last = book.last();
     if (last != null && last.stamp().logIndex() >= position.index()) {
-      // An interrupted catch-up has brought the records of this entry, but perhaps not its orders.
+      // An interrupted catch-up has already fetched the journal records of this entry, but perhaps
+      // not the orders that they place. So do not run the command again, and only add the missing
+      // orders.
       JournalRecord record = book.placing(prefix.orders());
       while (record != null && record.stamp().logIndex() == position.index()) {
         placeOrders(record, changes);
@@ -214,7 +221,10 @@ final class OrderStateMachine implements OrderNumbering.LogView {
     return Collections.unmodifiableList(answers);
   }
 
-  /** Adds records for one entry to this state and to the changes. */
+  /**
+   * Returns a writer for the journal records of one Raft log entry. The writer adds each record and
+   * its orders to this state, and appends the resulting row changes to {@code changes}.
+   */
   JournalWriter writer(JournalRecord.Stamp stamp, List<OrderRowChange> changes) {
     JournalWriter.Orders orders =
         new JournalWriter.Orders() {
@@ -264,7 +274,8 @@ final class OrderStateMachine implements OrderNumbering.LogView {
       UUID orderId = doubt.orderId();
       if (orderId != null
           && takers.computeIfAbsent(orderId, journal.forLog()::holdsOf).test(holdId)) {
-        // The catalog settles this hold when it follows the journal.
+        // A journal record has used this hold. Report nothing for it: the catalog settles the hold
+        // when it reads that record.
         continue;
       }
       if (orderId == null
@@ -312,7 +323,8 @@ final class OrderStateMachine implements OrderNumbering.LogView {
 
   private void drop(ArchivedRange range, List<OrderRowChange> changes) {
     if (range.first() == 0) {
-      // Readers use the tables as soon as an order counts as archived.
+      // Create the tables of archived orders before the first drop. Readers query these tables as
+      // soon as the count of archived orders is above zero.
       OrderIds.createArchive(database);
     }
     range.orders().forEach(order -> changes.add(new OrderRowChange.Remains(order)));
@@ -351,10 +363,11 @@ final class OrderStateMachine implements OrderNumbering.LogView {
   }
 
   /**
-   * Checks that a page continues this log. If this method returns, the caller must install the
-   * page.
+   * Checks that a page of missed orders continues this replica's orders and journal, and computes
+   * the row changes for it. This already changes some state in memory, so if this method returns,
+   * the caller must {@linkplain #install install} the page.
    *
-   * @throws IOException if the page does not continue this log
+   * @throws IOException if the page does not continue this replica's orders or journal
    */
   OrderPageInstall prepare(OrderPage page) throws IOException {
     List<OrderRowChange> changes = new ArrayList<>(page.rows().size() + 1);
@@ -383,17 +396,23 @@ final class OrderStateMachine implements OrderNumbering.LogView {
               Math.max(tombstones.prunedBeforeMs(), page.time().prunedBeforeMs())));
     }
     records.forEach(record -> changes.add(new OrderRowChange.Recorded(journal.add(record))));
-    // Readers must know that an order is archived before H2 drops its row.
+    // Raise the count of archived orders before H2 drops their rows. A reader that misses a row can
+    // then tell that the order is archived.
     archived = dropped;
     return new OrderPageInstall(page, after, position, changes);
   }
 
-  /** Returns the archived orders after the installation of these ranges. */
+  /**
+   * Checks the archived ranges of a page, and adds their row changes to {@code changes}. Returns
+   * the count and the running hash of the archived orders after these ranges are installed.
+   */
   private LogPrefix prepareRanges(List<ArchivedRange> ranges, List<OrderRowChange> changes)
       throws IOException {
     LogPrefix dropped = archived;
     for (ArchivedRange range : ranges) {
-      // A damaged range can seem to end early. If it were skipped, the fetch would never end.
+      // Skip a range that this replica already has, but only if the range is intact. A damaged
+      // range can appear to end too early. If it were skipped, the replica would fetch it again
+      // forever.
       if (range.end() > dropped.orders() || !range.isIntact()) {
         LoggedOrder own = lookup.byNumberForLog(range.end() - 1);
         if (range.first() != dropped.orders()

@@ -9,7 +9,11 @@ import toystore.internal.stored.step.CheckoutStep;
 import toystore.internal.stored.token.TokenChange;
 import toystore.protocol.api.Added;
 
-/** The released encoding that two commands share. A command has tokens, or else steps and dues. */
+/**
+ * The encoding that the commands {@code Sell} and {@code ChangeTokens} share. Released versions
+ * have written this format, so it must stay. A {@code ChangeTokens} command has {@code tokens}, and
+ * its {@code steps} and {@code due} are empty. In a {@code Sell} command, {@code tokens} is null.
+ */
 record SellOrTokens(
     long timeMs,
     long wallMs,

@@ -1,4 +1,7 @@
-/** The replicated order log: its commands and rules, and its state in memory. */
+/**
+ * The replicated state of the order replicas: the commands of their Raft log, the rules that apply
+ * the commands, and the state in memory.
+ */
 @NullMarked
 package toystore.order.log;
 

@@ -20,7 +20,11 @@ import toystore.internal.id.OrderProof;
 import toystore.internal.message.ArchivedOrders;
 import toystore.replica.RecordTable;
 
-/** The SQL of archived orders. The tables exist only after the first orders were archived. */
+/**
+ * The SQL for archived orders. When the store drops a range of archived orders, it replaces each
+ * full row by a small {@link ArchivedOrder} row, and adds one row for the whole {@link
+ * ArchivedRange}. The tables for these rows exist only after the first orders were archived.
+ */
 public final class ArchiveTables {
   private static final RecordTable<ArchivedOrder> ORDERS =
       new RecordTable<>("archived_orders", ArchivedOrder.class);
@@ -29,13 +33,16 @@ public final class ArchiveTables {
 
   private ArchiveTables() {}
 
-  /** Inserts what remains of orders. */
+  /** Inserts the small rows that replace dropped orders. */
   public static void writeOrders(Connection transaction, List<ArchivedOrder> orders)
       throws SQLException {
     ORDERS.insert(transaction, orders);
   }
 
-  /** Inserts a range without its orders, and deletes the full rows of these orders. */
+  /**
+   * Inserts the row for a range, and deletes the full rows of the range's orders. The small rows
+   * are inserted separately, by {@link #writeOrders}.
+   */
   public static void writeRange(Connection transaction, ArchivedRange range) throws SQLException {
     Sql.update(
         transaction,
@@ -57,7 +64,10 @@ public final class ArchiveTables {
     return ORDERS.find(connection, "WHERE number = ?", number);
   }
 
-  /** The first {@code limit} orders from a number on, in ascending order. */
+  /**
+   * Returns up to {@code limit} archived orders in ascending order, beginning with order {@code
+   * number}.
+   */
   public static List<ArchivedOrder> orders(Connection connection, long number, int limit)
       throws SQLException {
     return ORDERS.select(connection, "WHERE number >= ? ORDER BY number LIMIT ?", number, limit);
@@ -76,7 +86,10 @@ public final class ArchiveTables {
     return named;
   }
 
-  /** The first {@code limit} ranges that end after an order number, in ascending order. */
+  /**
+   * Returns up to {@code limit} ranges in ascending order, beginning with the range that contains
+   * order {@code number}.
+   */
   public static List<ArchivedRange> ranges(Connection connection, long number, int limit)
       throws SQLException {
     String sql = SELECT_RANGES + "WHERE end_number > ? ORDER BY end_number LIMIT ?";
@@ -91,7 +104,10 @@ public final class ArchiveTables {
     return new ArchivedRange(first, row.getString(3), quantities(row), orders, row.getLong(5));
   }
 
-  /** The sum of all ranges. */
+  /**
+   * Returns the totals over all ranges: the number of orders, the last running hash, a combined
+   * checksum, and the units of each product.
+   */
   public static ArchivedOrders summary(Connection connection) throws SQLException {
     long count = 0;
     String hash = ArchivedOrders.NONE.hash();
@@ -114,7 +130,8 @@ public final class ArchiveTables {
     try {
       return CborReader.read(range.getBytes(4), 0, in -> in.records(ArchivedRange.Quantity.class));
     } catch (IOException e) {
-      // An IOException as the cause would count as a failure of the disk, and not as damage.
+      // Do not pass e as the cause. The database would classify an exception with an IOException
+      // among its causes as a disk failure, and not as a damaged file.
       throw new DamagedFileException(
           "the archived orders before "
               + range.getLong(1)

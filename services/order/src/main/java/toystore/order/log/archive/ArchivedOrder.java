@@ -13,20 +13,22 @@ import toystore.internal.stored.order.LoggedOrder;
 import toystore.internal.stored.order.PlacedOrder;
 
 /**
- * What remains of an archived order. A digest has 64 bits of a SHA-256 hash. That is enough,
- * because a digest is compared only with the holds and purchases that have the same order id.
+ * The small row that the store keeps for an order after the order was archived and its full row was
+ * dropped. The store needs such a row for each order, because a client that repeats an old
+ * idempotency key would otherwise buy twice. The row is sufficient to recognise a repeated
+ * purchase, and to tell whether the order used a given hold.
  *
- * <p>The command {@code Archive} replaces the oldest orders by these rows, with which purchases and
- * holds are decided as before. Each replica recomputes the hashes, and changes nothing if the
- * result differs from the archive's. The leader proposes the command only for orders that the
- * catalog has accounted for, because the catalog cannot read them afterwards.
+ * <p>The command {@code Archive} replaces the oldest orders by these rows. Each replica first
+ * recomputes the running hash of the orders, and changes nothing if it differs from the archive's
+ * hash. The leader proposes the command only for orders that the catalog has accounted for, because
+ * the catalog cannot read them afterwards.
  *
- * <p>A row stays for each order, because a client that repeats an old key would otherwise buy
- * twice.
+ * <p>Each digest consists of 64 bits of a SHA-256 hash. That is enough, because a digest is
+ * compared only with the holds and purchases that have the same order id.
  *
  * @param holdDigest the digest of the id of the hold
- * @param purchaseDigest the digest of the canonical name of the product, the quantity and the added
- *     fields of the purchase
+ * @param purchaseDigest the digest of the product's canonical name, the quantity, and any fields
+ *     that later releases have added to the purchase request
  */
 public record ArchivedOrder(
     long number, UUID orderId, long productVersion, long holdDigest, long purchaseDigest)

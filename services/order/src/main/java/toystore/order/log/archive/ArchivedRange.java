@@ -8,20 +8,20 @@ import toystore.internal.stored.backup.OrderChain;
 import toystore.internal.stored.order.LoggedOrder;
 
 /**
- * What remains of the consecutive orders that one log entry has dropped. A replica writes, checks
- * and fetches a range as a whole.
+ * The data that the store keeps about consecutive archived orders whose full rows one Raft log
+ * entry has dropped. A replica writes, checks and fetches a range as a whole.
  *
  * @param first the number of the first order
  * @param hash the running hash of the last order, in lower-case hex
  * @param quantities the quantity of each product in these orders, sorted by name
- * @param checksum a digest of all other components. It shows damage, because the running hash
- *     cannot be computed from what remains
+ * @param checksum a digest of all other components. It is needed to detect damage, because the
+ *     running hash cannot be recomputed without the full rows
  */
 public record ArchivedRange(
     long first, String hash, List<Quantity> quantities, List<ArchivedOrder> orders, long checksum)
     implements CborRecord {
 
-  /** The sum of the orders of one product. */
+  /** The total number of units of one product in the orders of a range. */
   public record Quantity(String name, long pieces) implements CborRecord {}
 
   public ArchivedRange {
@@ -30,9 +30,9 @@ public record ArchivedRange(
   }
 
   /**
-   * Reduces orders to what must remain of them.
+   * Creates the range that replaces the given full orders.
    *
-   * @param before the running hash of the order before the first one
+   * @param before the running hash of the order that precedes the range
    * @throws IOException if the orders do not continue this hash
    */
   public static ArchivedRange of(long first, String before, List<LoggedOrder> orders)
@@ -54,12 +54,12 @@ public record ArchivedRange(
     return ArchivedOrder.digest(out -> out.number(first).text(hash).list(quantities).list(orders));
   }
 
-  /** The number of the first order after this range. */
+  /** Returns the number of the first order after this range. */
   public long end() {
     return first + orders.size();
   }
 
-  /** Whether this range matches its checksum. */
+  /** Returns whether this range matches its checksum. */
   public boolean isIntact() {
     return checksum == checksum(first, hash, quantities, orders);
   }

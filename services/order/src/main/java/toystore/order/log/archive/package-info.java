@@ -1,4 +1,7 @@
-/** What remains of archived orders, and its H2 tables. */
+/**
+ * The small rows that the store keeps for archived orders after it has dropped their full rows, and
+ * the H2 tables for them.
+ */
 @NullMarked
 package toystore.order.log.archive;
 

@@ -26,7 +26,7 @@ public final class FetchedOrders {
     }
   }
 
-  /** The ranges in the order in which they were fetched. */
+  /** Returns the ranges in the sequence in which they were fetched. */
   public List<Range> ranges() {
     return List.copyOf(ranges);
   }

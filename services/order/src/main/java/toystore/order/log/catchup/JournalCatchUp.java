@@ -10,19 +10,28 @@ import toystore.order.journal.Journal;
 import toystore.order.journal.JournalBook;
 
 /**
- * The journal's part of a page of missed orders. A replica gets the records before the orders, and
- * always all records of a log entry together. So after an interruption it never decides an entry
- * again whose records it has: it only places their orders.
+ * Selects and checks the journal records in the pages that a replica fetches when it has missed
+ * orders.
+ *
+ * <p>The replica gets the journal records before it gets the orders, and it always gets all records
+ * of one Raft log entry in the same page. If the catch-up is interrupted, the replica may later
+ * apply an entry whose records it already has. It then does not run the entry's command again, but
+ * only places the orders that the records contain.
  */
 public final class JournalCatchUp {
   private JournalCatchUp() {}
 
-  /** The next records from a number up to an end, which lies between two entries. */
+  /**
+   * Returns one page of the records in {@code [from, end)}. The page is extended as needed to end
+   * with the last record of a Raft log entry. {@code end} must not split the records of an entry.
+   */
   public static List<JournalRecord> page(Journal.View journal, long from, long end) {
     List<JournalRecord> page = new ArrayList<>(journal.page(from, end));
     if (!page.isEmpty()) {
       long entry = page.getLast().stamp().logIndex();
-      // A restore ends any number of checkouts at one index, which no entry of the new log has.
+      // The records that a restore wrote may be split over pages. They all have one log index, but
+      // their number is unbounded, because a restore ends every open checkout. Splitting them is
+      // safe, because no entry of the new Raft log has that index.
       journal
           .between(from + page.size(), end)
           .takeWhile(record -> record.stamp().logIndex() == entry && !record.entry().fromRestore())
@@ -34,7 +43,7 @@ public final class JournalCatchUp {
   /**
    * Returns the records of a page that the journal lacks.
    *
-   * @throws IOException if they do not continue it
+   * @throws IOException if these records do not continue the journal's numbers and running hash
    */
   public static List<JournalRecord> missing(JournalBook journal, OrderPage page)
       throws IOException {

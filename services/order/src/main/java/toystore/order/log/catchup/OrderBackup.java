@@ -25,13 +25,14 @@ public final class OrderBackup implements MissedStateFetcher.Source<OrderPage.Ke
   private @Nullable OrderFileReader reader;
   private @Nullable JournalFile journal;
 
-  /** Creates a source that opens no file yet. */
+  /** Creates a source for the backup in a directory. No file is opened until the first fetch. */
   public OrderBackup(Path directory) {
     this.directory = directory;
   }
 
   /**
-   * Returns the next page. The files can only be read from the beginning to the end.
+   * Returns the next page: first the pages of journal records, and then the pages of orders. The
+   * backup's files can only be read sequentially, so the caller must fetch the pages in sequence.
    *
    * @throws IOException if the backup is damaged or lacks orders
    */
@@ -72,8 +73,9 @@ public final class OrderBackup implements MissedStateFetcher.Source<OrderPage.Ke
       rows.close();
       requireLast(page, expected);
     }
-    // A new log begins after this position. Its time starts like the time of a new store, because
-    // no purchase and no hold from before the backup can reach it.
+    // The restored store begins a new Raft log after this position. The clock of that Raft log
+    // starts from zero, as in a new store. The old clock is not needed, because no purchase and no
+    // hold from before the backup can reach the new Raft log.
     return new OrderPage(
         new LogPosition(1, expected.logIndex()),
         new OrderRowChange.Time(0, 0),

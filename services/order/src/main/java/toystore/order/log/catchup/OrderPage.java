@@ -13,16 +13,19 @@ import toystore.protocol.api.Added;
 import toystore.replica.MissedStateFetcher;
 
 /**
- * A page of the orders that a replica missed and fetches from another replica.
+ * A page of the orders and journal records that a replica missed and fetches from another replica.
  *
- * @param position the log position up to which the other replica had applied entries when it made
- *     the page
- * @param time the log time and the prune horizon at this position
+ * @param position the Raft log position up to which the other replica had applied entries when it
+ *     made the page
+ * @param time the time on the Raft log's clock at this position, and the time before which
+ *     tombstones have been deleted
  * @param complete whether this is the last page that the replica needs
- * @param ranges archived orders. A page with ranges has no rows, and is not complete
- * @param tombstones all tombstones that exist at the position, or none if the page is not complete
- * @param next what the replica has after this page
- * @param journal records of the journal, or null ({@link JournalCatchUp})
+ * @param ranges ranges of archived orders. A page with ranges has no {@code rows}, and is never the
+ *     last page
+ * @param tombstones the marks of all holds that no order may use, as of the position. Only the last
+ *     page has them
+ * @param next how many orders and records the fetching replica has after it installs this page
+ * @param journal the page's journal records, or null if it has none; see {@link JournalCatchUp}
  */
 public record OrderPage(
     LogPosition position,
@@ -34,7 +37,7 @@ public record OrderPage(
     Key next,
     @Added @Nullable List<JournalRecord> journal)
     implements MissedStateFetcher.Page<OrderPage.Key> {
-  /** A page without records of the journal. */
+  /** Creates a page without journal records. */
   public OrderPage(
       LogPosition position,
       OrderRowChange.Time time,
@@ -46,7 +49,10 @@ public record OrderPage(
     this(position, time, complete, ranges, rows, tombstones, next, null);
   }
 
-  /** This page with the records that follow those which the replica had before it. */
+  /**
+   * Returns a copy of this page that also contains journal records. The records must directly
+   * follow the records that the fetching replica already has according to {@code known}.
+   */
   public OrderPage withJournal(Key known, List<JournalRecord> records) {
     long count = known.records() + records.size();
     return new OrderPage(
@@ -61,11 +67,11 @@ public record OrderPage(
   }
 
   /**
-   * What a replica has before a page.
+   * The cursor of a catch-up: how many orders and records the fetching replica already has.
    *
    * @param archived the number of its archived orders
    * @param orders the number of all its orders, archived or not
-   * @param journal the number of its records of the journal, or null for none
+   * @param journal the number of its journal records; null means 0
    */
   public record Key(long archived, long orders, @Added @Nullable Long journal) {
     public Key(long archived, long orders) {

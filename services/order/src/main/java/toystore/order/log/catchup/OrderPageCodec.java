@@ -20,9 +20,11 @@ import toystore.order.log.archive.ArchivedRange;
 import toystore.order.log.table.OrderRowChange;
 
 /**
- * The binary form of an {@link OrderPage}: one version byte, and then its record as CBOR. No file
- * contains a page. A replica of release 2.0.0 sends a page without added fields in version 1 or 2,
- * so this class still reads them.
+ * The binary form in which an {@link OrderPage} travels between replicas: one version byte,
+ * followed by the page as CBOR. Pages are never stored in a file.
+ *
+ * <p>This class also reads the older formats 1 and 2. A replica of release 2.0.0 uses them for a
+ * page that has no values in the fields that were added after those formats.
  */
 public final class OrderPageCodec {
   private static final int VERSION = 1;
@@ -82,7 +84,10 @@ public final class OrderPageCodec {
     }
   }
 
-  /** Each element takes more than one byte, so a count above the number of bytes shows damage. */
+  /**
+   * Reads the length of a list. Each element takes more than one byte, so a length above the page's
+   * size in bytes means that the page is damaged.
+   */
   private static int readCount(DataInputStream in, int bytes) throws IOException {
     int count = in.readInt();
     if (count < 0 || count > bytes) {

@@ -14,11 +14,18 @@ import toystore.replica.LeadershipListener;
 import toystore.runtime.notes.LossNote;
 
 /**
- * Lets the first sales, refunds and payouts of this process wait while toyctl compares the store
- * with its backups. Only toyctl can read the backups, and it needs a running store for that.
+ * Delays the first sales, refunds and payouts after this process starts, until toyctl has compared
+ * the store with its backups. The comparison detects a rollback. It cannot happen before the start,
+ * because only toyctl can read the backups, and toyctl needs a running store to compare them with.
+ *
+ * <p>A marker file in the data directory exists while the comparison is pending. toyctl updates the
+ * file's modification time whenever it makes progress, and deletes the file at the end.
  */
 public final class FirstComparison implements LeadershipListener {
-  /** A comparison that shows no progress for this long may hang, or may have been killed. */
+  /**
+   * How long requests wait for a comparison that shows no progress. After this time they go ahead,
+   * because toyctl may hang or may have been killed.
+   */
   private static final Duration PATIENCE = Duration.ofSeconds(15);
 
   private static final Duration POLL = Duration.ofMillis(20);
@@ -42,11 +49,16 @@ public final class FirstComparison implements LeadershipListener {
     this.pending = LossNote.pendingFile(data);
   }
 
-  /** Throws an {@link ApiException} with status 503 if the comparison outlasts the deadline. */
+  /**
+   * Waits until the comparison has ended, has stalled, or has become unnecessary. Throws an {@link
+   * ApiException} with status 503 if the deadline passes first.
+   */
   public void await(Deadline deadline) throws InterruptedException {
     while (!over) {
       limit.compareAndSet(null, Deadline.in(firstWait));
-      // A store that has sold under another leader must not pause for a host that returns.
+      // Do not wait if this replica has followed another leader and has received new orders since
+      // its start. The store is then already selling, and must not pause just because this host has
+      // restarted.
       boolean joined = followed && log.head().orders() > log.ordersAtStart();
       long ageMs = Math.abs(System.currentTimeMillis() - pending.toFile().lastModified());
       boolean stale = requireNonNull(limit.get()).passed() && ageMs >= PATIENCE.toMillis();

@@ -10,8 +10,9 @@ import toystore.db.log.GroupContact;
 import toystore.db.log.LogStatus;
 
 /**
- * Tells when a follower of this leader stops answering, when it answers again, and which orders it
- * then gets. Only one thread may use it.
+ * Writes a message when a follower of this leader stops answering, and another message when it
+ * answers again. The second message includes the numbers of the orders that the follower must catch
+ * up on. Only one thread may use an instance.
  */
 public final class FollowerReport {
   private final long silentMs;
@@ -19,13 +20,16 @@ public final class FollowerReport {
   private final LongUnaryOperator logIndexOfOrder;
   private final Consumer<String> out;
 
-  /** The last index of the Raft log that each silent follower has confirmed. */
+  /** For each follower that does not answer, the last Raft log index that it has confirmed. */
   private final Map<String, Long> silent = new HashMap<>();
 
   /**
-   * @param silence how long a follower that works can be silent
-   * @param orders the number of orders
-   * @param logIndexOfOrder maps a number to the index of its entry, or to -1 if it is archived
+   * Creates a report that passes its messages to {@code out}.
+   *
+   * @param silence the longest time without an answer that is normal for a healthy follower
+   * @param orders returns the current number of orders
+   * @param logIndexOfOrder maps an order number to the index of the Raft log entry that placed the
+   *     order, or to -1 if the order is archived
    */
   public FollowerReport(
       Duration silence,
@@ -38,7 +42,10 @@ public final class FollowerReport {
     this.out = out;
   }
 
-  /** Reports what has changed since the last call. Returns whether a follower is silent. */
+  /**
+   * Reports the followers that have stopped or resumed answering since the last call. Returns
+   * whether any follower currently does not answer.
+   */
   public boolean check(LogStatus status, GroupContact contact) {
     silent.keySet().retainAll(contact.followers().keySet());
     contact
@@ -58,7 +65,7 @@ public final class FollowerReport {
     return !silent.isEmpty();
   }
 
-  /** Forgets the followers, because this replica does not lead. */
+  /** Forgets which followers do not answer. Call this when this replica is not the leader. */
   public void reset() {
     silent.clear();
   }

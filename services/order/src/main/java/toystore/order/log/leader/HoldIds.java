@@ -4,14 +4,18 @@ import java.io.IOException;
 import java.util.UUID;
 import toystore.internal.time.Deadline;
 
-/** Makes the ids of holds, which contain the estimated time of the catalog's log. */
+/**
+ * Creates the ids of holds. Each id contains an estimate of the <i>catalog time</i>, which is the
+ * time on the clock of the catalog's Raft log. The catalog uses the time in the id to decide when
+ * it may forget an ended hold.
+ */
 public interface HoldIds {
-  /** Asks the catalog for the time of its log, unless it is known. */
+  /** Asks the catalog for the catalog time, unless this object can already estimate it. */
   void learnCatalogTime(Deadline deadline) throws IOException;
 
-  /** A new id. The time of the catalog's log must be known. */
+  /** Returns a new hold id. Call {@link #learnCatalogTime} first. */
   UUID newHoldId();
 
-  /** Notes a time that the log of the catalog has reached. */
+  /** Updates the estimate with a catalog time that the catalog has reported. */
   void observeCatalogTime(long logTimeMs);
 }

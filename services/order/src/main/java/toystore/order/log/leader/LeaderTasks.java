@@ -12,18 +12,22 @@ import toystore.replica.LeadershipListener;
 import toystore.replica.ReadGuard;
 
 /**
- * The periodic work of the order leader. Each task has a thread, so none delays another. A task
- * without work runs once a second, until a proposal or a change of leadership wakes it.
+ * Runs the periodic tasks of the order leader. Each task has its own thread, so no task delays
+ * another task. A task runs every 100 ms while it has work. An idle task runs only once a second,
+ * until a proposed command or a change of leadership wakes it.
  */
 public final class LeaderTasks implements LeadershipListener, AutoCloseable {
   private static final System.Logger LOG = System.getLogger(LeaderTasks.class.getName());
   private static final Duration PERIOD = Duration.ofMillis(100);
   private static final Duration REST = Duration.ofSeconds(1);
 
-  /** A task that fails is tried again after the period. */
+  /** A periodic task. If a run fails, the task runs again after 100 ms. */
   @FunctionalInterface
   public interface Task {
-    /** Returns whether work can become due without a new entry in the log. */
+    /**
+     * Runs the task once. Returns true if more work can become due without a new Raft log entry,
+     * for example because time passes. The task then keeps running at the fast rate.
+     */
     boolean run() throws Exception;
   }
 
@@ -37,7 +41,10 @@ public final class LeaderTasks implements LeadershipListener, AutoCloseable {
     this.preparation = preparation;
   }
 
-  /** Runs one task up to ten times a second while this replica leads, and the other otherwise. */
+  /**
+   * Starts a periodic task, which runs up to ten times a second. Each run calls {@code leading} if
+   * this replica is the leader, and {@code following} otherwise.
+   */
   public void repeat(Task leading, Runnable following) {
     PeriodicTask task = PeriodicTask.named("leader-tasks");
     RestingTimer timer =
@@ -60,13 +67,14 @@ public final class LeaderTasks implements LeadershipListener, AutoCloseable {
       if (e instanceof RuntimeException unexpected && !(e instanceof ApiException)) {
         throw unexpected;
       }
-      // A missing leader has its own messages.
+      // Log only at DEBUG level. The usual cause is that a group has no leader, and other messages
+      // already report that.
       LOG.log(Level.DEBUG, "work of the leader will be tried again", e);
       return true;
     }
   }
 
-  /** Makes all tasks run within their period. Never blocks. */
+  /** Makes all tasks run within 100 ms, including the idle tasks. Never blocks. */
   public void wake() {
     timers.forEach(RestingTimer::wake);
   }
@@ -81,7 +89,9 @@ public final class LeaderTasks implements LeadershipListener, AutoCloseable {
     wake();
   }
 
-  /** Tells a long task to end. */
+  /**
+   * Returns whether this object was closed. A long-running task checks this in order to stop early.
+   */
   public boolean isClosed() {
     return closed;
   }

@@ -20,8 +20,13 @@ import toystore.settings.StoreConfig;
 import toystore.settings.Topology;
 
 /**
- * Raises the {@link FeatureLevel} of the store. The base level needs nobody's consent. A later one
- * waits until every replica of both groups knows it, because an older replica would halt at it.
+ * Raises the store's {@link FeatureLevel}, which determines the kinds of entries that the leader
+ * may propose.
+ *
+ * <p>Every running node supports the base level, so the leader raises the store to that level
+ * without asking. It raises the store to a higher level only after every order replica and every
+ * catalog replica has reported that it supports the level. An older replica would halt at an entry
+ * of a level that it does not support.
  */
 public final class LevelUpgrade {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -45,7 +50,10 @@ public final class LevelUpgrade {
     this.settings = settings;
   }
 
-  /** Must precede all other work of the leader. Logs nothing once the store has the base level. */
+  /**
+   * Raises the store to the base level. The leader must call this before any other work. Proposes
+   * nothing if the store already has that level.
+   */
   public void raiseToBase() throws Exception {
     if (journal.level() < FeatureLevel.BASE) {
       proposer.raiseLevel(FeatureLevel.BASE, TIMEOUT);
@@ -53,11 +61,14 @@ public final class LevelUpgrade {
   }
 
   /**
-   * Asks the replicas, unless the store has the newest level. One that is down counts as what it
-   * last said, so a new store that loses a node at once still gets that level. Only one thread
-   * calls this method.
+   * Asks each replica for the highest level that it supports, and raises the store to the highest
+   * level that all of them support. Does nothing if the store already has the newest level. Only
+   * one thread calls this method.
    *
-   * @return whether it should be called again
+   * <p>For a replica that is down, its last answer is used. So a new store still reaches the newest
+   * level if one of its nodes fails right after the start.
+   *
+   * @return whether this method should be called again
    */
   public boolean tryToRaise() throws Exception {
     if (journal.level() >= FeatureLevel.NEWEST) {
@@ -87,7 +98,10 @@ public final class LevelUpgrade {
     return true;
   }
 
-  /** Notes the level of a replica, and returns the reason for the case that it is too low. */
+  /**
+   * Asks a replica for its highest level, and remembers the answer. Returns the explanation that
+   * {@link #obstacle()} shows after the replica's name if that level turns out to be too low.
+   */
   private String ask(String node) {
     try {
       known.put(node, peers.ask(node, NodeCalls.KNOWN_LEVEL.with(NOTHING)));
@@ -99,12 +113,17 @@ public final class LevelUpgrade {
     }
   }
 
-  /** Whether the store has this level. The first calls wait for a store that has just started. */
+  /**
+   * Returns whether the store has at least this level. The first calls after a start wait briefly,
+   * because the leader may be about to raise the level.
+   */
   public boolean reaches(int level) throws InterruptedException {
     return gate.opens(() -> journal.level() >= level);
   }
 
-  /** The replicas that keep the level from rising. */
+  /**
+   * Returns a text for error messages that says which replicas keep the level from rising, and why.
+   */
   public String obstacle() {
     return obstacle;
   }

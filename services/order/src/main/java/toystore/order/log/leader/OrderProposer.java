@@ -30,7 +30,13 @@ import toystore.order.log.OrderLog;
 import toystore.order.log.OrderLogCommand;
 import toystore.replica.LeaderReadCheck;
 
-/** Proposes commands to the replicated order log while this replica leads. */
+/**
+ * Proposes commands to the Raft log of the order replicas while this replica is the leader.
+ *
+ * <p>Each command carries a <i>log time</i>. That is the time on the Raft log's own clock, which
+ * never goes back and is independent of wall clocks. A <i>fence</i> is a command that only advances
+ * the log time.
+ */
 public final class OrderProposer {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -38,7 +44,10 @@ public final class OrderProposer {
   private final ReplicatedLog replicated;
   private final DistributionSummary batchSizes;
 
-  /** Each completes with the outcome of a submitted command other than a fence. */
+  /**
+   * One future for each submitted command, other than a fence, that has no outcome yet. The future
+   * completes when the command has been applied or has failed.
+   */
   private final Set<CompletableFuture<Boolean>> undecided = ConcurrentHashMap.newKeySet();
 
   private volatile Runnable afterChange = () -> {};
@@ -49,34 +58,37 @@ public final class OrderProposer {
     this.batchSizes = BatchSizes.of(metrics, "log");
   }
 
-  /** Sets what runs when a command other than a fence has an outcome. It must not block. */
+  /**
+   * Sets the listener that runs whenever a command other than a fence has been applied or has
+   * failed. The listener must not block.
+   */
   public void afterEachChange(Runnable listener) {
     afterChange = listener;
   }
 
-  /** Counts the orders of all features. */
+  /** Returns the metric that counts placed orders. Purchases and checkouts share this counter. */
   public static Counter placedCounter(MeterRegistry metrics) {
     return Meters.counter(
         metrics, "toystore.orders.placed", "Orders that this replica has placed as leader.");
   }
 
-  /** The estimated current time of the log, in milliseconds since 1970. */
+  /** Returns an estimate of the current log time, in milliseconds since 1970. */
   public long timeMs() {
     return log.clock().estimateMs();
   }
 
   /**
-   * A time that the log has reached, in milliseconds since 1970. No later entry has an earlier
-   * time.
+   * Returns the log time of the entries that were applied so far, in milliseconds since 1970. No
+   * later entry is applied at an earlier log time.
    */
   public long reachedTimeMs() {
     return log.logTimeMs();
   }
 
   /**
-   * Proposes a batch of entries as one command.
+   * Proposes a batch of purchases as one command.
    *
-   * @return one outcome for each entry, in order
+   * @return one outcome for each purchase, in order
    */
   public CompletableFuture<List<OrderLogCommand.Outcome>> place(List<OrderLogCommand.Entry> batch) {
     batchSizes.record(batch.size());
@@ -84,7 +96,11 @@ public final class OrderProposer {
         .thenApply(applied -> outcomes(applied, batch.size()));
   }
 
-  /** Whether the log would void each further purchase with this id. */
+  /**
+   * Returns whether new orders may no longer use this id, so that proposing a purchase with it is
+   * useless. This applies to an id that is derived from an idempotency key alone, once each client
+   * has its own keys.
+   */
   public boolean isOutdated(UUID orderId) {
     return log.isOutdated(orderId);
   }
@@ -130,24 +146,36 @@ public final class OrderProposer {
             new OrderLogCommand.SetSecret(timeMs(), System.currentTimeMillis(), secret), TIMEOUT);
   }
 
-  /** Proposes a command whose result says whether it has had an effect. */
+  /**
+   * Proposes a command whose result is a single Boolean, and returns that Boolean: whether the
+   * command had an effect.
+   */
   public boolean attempt(OrderLogCommand.ToJournal command, Duration timeout) throws Exception {
     return List.of(true).equals(submit(command, timeout).result());
   }
 
-  /** After idle hours, the time catches up in steps, which must not shorten a new reservation. */
+  /**
+   * Proposes fences until the log time is up to date. One entry can advance the log time by at most
+   * an hour, so it lags after the store has been idle for hours. If it caught up only after a new
+   * reservation was made, that reservation would expire too early.
+   */
   private void catchUpTime(Duration timeout) throws Exception {
     while (log.clock().isFarBehind()) {
       var _ = fence(timeout);
     }
   }
 
-  /** Begins the journal, or notes the time of a restore. */
+  /**
+   * Proposes an empty command, which adds a {@code Begun} record to a journal that is empty or has
+   * just been restored. After a restore, that record supplies the time of the restore.
+   */
   public void beginJournal(Duration timeout) throws Exception {
     var _ = sell(List.of(), List.of(), timeout);
   }
 
-  /** Logs that all replicas know a {@link FeatureLevel}. */
+  /**
+   * Proposes to raise the store's {@link FeatureLevel}. All replicas must support the new level.
+   */
   void raiseLevel(int level, Duration timeout) throws Exception {
     var _ =
         submit(
@@ -160,12 +188,15 @@ public final class OrderProposer {
         submit(new OrderLogCommand.NoteLoss(timeMs(), System.currentTimeMillis(), report), TIMEOUT);
   }
 
-  /** Whether the store has gone back, so that the leader must propose no sale or refund. */
+  /**
+   * Returns whether sales are stopped because the store was rolled back. The leader must then
+   * propose no sale or refund.
+   */
   public boolean stopsSales() {
     return log.journal().stopsSales();
   }
 
-  /** Changes the access tokens with one entry. */
+  /** Proposes changes of the access tokens as one Raft log entry. */
   public void changeTokens(List<TokenChange> changes) throws Exception {
     var _ =
         submit(
@@ -173,14 +204,18 @@ public final class OrderProposer {
             TIMEOUT);
   }
 
-  /** Lets the order log decide doubtful holds (step 7 of a purchase). */
+  /**
+   * Proposes a command that decides, for holds whose outcome the catalog has not learned, which of
+   * them are used by orders and which are released. This is step 7 in
+   * docs/internals/design/purchase.md.
+   */
   public Hold.Report resolve(List<Hold.InDoubt> holds) throws Exception {
     return (Hold.Report) submit(new OrderLogCommand.Resolve(timeMs(), holds), TIMEOUT).result();
   }
 
   /**
-   * Proposes a fence: an entry that changes nothing. All replicas must have the same orders at the
-   * index of the fence. The result of the fence is the number of these orders.
+   * Proposes a fence, which gives an index at which replicas can be compared. All replicas must
+   * have the same orders at that index. The result of the fence is the number of these orders.
    */
   public ReplicatedLog.Applied fence() throws Exception {
     return fence(TIMEOUT);
@@ -191,9 +226,12 @@ public final class OrderProposer {
   }
 
   /**
-   * Waits until every entry that any leader has proposed so far is applied or lost for good. A
-   * leader decides the entries of earlier terms when it takes over. So it need only wait for its
-   * own, and confirm that it still leads, as for a read.
+   * Waits until every entry that any leader has proposed so far is either applied or can never be
+   * applied.
+   *
+   * <p>When a replica becomes the leader, it commits or discards all entries of earlier terms. So
+   * this method only needs to wait for this leader's own entries, and then to confirm with the
+   * group that this replica is still the leader.
    */
   public void awaitEarlierEntries(Duration timeout) throws Exception {
     Deadline deadline = Deadline.in(timeout);
@@ -203,17 +241,19 @@ public final class OrderProposer {
     LeaderReadCheck.confirm(replicated, deadline.timeLimit());
   }
 
-  /** The term in which this replica leads now, or -1. */
+  /** Returns the current term if this replica is the leader, and otherwise -1. */
   public long term() {
     LogStatus status = replicated.status();
     return status.leads() ? status.term() : -1;
   }
 
   /**
-   * Like {@link #awaitEarlierEntries}, for answers that rest on what this replica has read before.
+   * Like {@link #awaitEarlierEntries}, and also checks that this replica has been the leader
+   * throughout. Call this before giving an answer that is based on earlier reads of the local
+   * state.
    *
-   * @param term the result of {@link #term} before those reads
-   * @throws NotLeaderException if another replica may have led since then
+   * @param term the value that {@link #term} returned before those reads
+   * @throws NotLeaderException if another replica may have been the leader since then
    */
   public void confirmReads(long term, Duration timeout) throws Exception {
     awaitEarlierEntries(timeout);
@@ -225,13 +265,16 @@ public final class OrderProposer {
   /**
    * Drops archived orders; see {@link OrderLogCommand.Archive}.
    *
-   * @return the number of all dropped orders
+   * @return the total number of orders that the store has dropped
    */
   public long archive(long first, long end, String hash) throws Exception {
     return (Long) submit(new OrderLogCommand.Archive(timeMs(), first, end, hash), TIMEOUT).result();
   }
 
-  /** Deletes the tombstones that are older than the given time. */
+  /**
+   * Proposes to delete the tombstones from before the given log time. A tombstone marks a hold that
+   * no order may ever use.
+   */
   void prune(long beforeMs) throws Exception {
     var _ = submit(new OrderLogCommand.Prune(timeMs(), beforeMs), TIMEOUT);
   }

@@ -8,8 +8,9 @@ import toystore.db.log.threads.PeriodicTask;
 import toystore.order.log.OrderLog;
 
 /**
- * Prunes tombstones that are older than the retention, 24 times in each retention period, while
- * this replica leads.
+ * Periodically deletes the tombstones that are older than the retention period, while this replica
+ * is the leader. A tombstone marks a hold that no order may ever use. The task runs 24 times in
+ * each retention period.
  */
 public final class TombstonePruning implements AutoCloseable {
   private static final int RUNS_PER_RETENTION = 24;
@@ -34,7 +35,7 @@ public final class TombstonePruning implements AutoCloseable {
       try {
         proposer.prune(proposer.timeMs() - retention.toMillis());
       } catch (NotLeaderException | IndeterminateException _) {
-        // The next leader does this work.
+        // This replica has lost the leadership. The next leader prunes the tombstones.
       }
     }
   }

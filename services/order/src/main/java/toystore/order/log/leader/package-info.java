@@ -1,4 +1,7 @@
-/** What the order leader does for all features: proposals, hold ids and periodic work. */
+/**
+ * The services that the order leader provides to all features: proposing commands, creating hold
+ * ids, and running periodic tasks.
+ */
 @NullMarked
 package toystore.order.log.leader;
 
