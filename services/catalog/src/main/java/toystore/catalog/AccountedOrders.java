@@ -16,15 +16,18 @@ import toystore.internal.stored.catalog.Hold;
 import toystore.internal.stored.order.OrdersSince;
 
 /**
- * Remembers, while this catalog leads, which orders its stock accounts for. The order leader
- * reports orders nearly sorted by number. The stock accounts for every order whose number is less
- * than {@link #below}.
+ * Remembers, while this catalog leads, which orders its stock accounts for. The stock <em>accounts
+ * for</em> an order if it counts the units of this order as sold.
+ *
+ * <p>The order leader reports orders nearly sorted by number. So this class keeps the number {@link
+ * #below}, below which the stock accounts for every order, and the few accounted orders with higher
+ * numbers.
  */
 final class AccountedOrders {
   /**
    * The maximum number of remembered orders after a gap in the order numbers. If there are more,
-   * the orders with the highest numbers are forgotten. {@link OrderComparison#closeGaps} compares
-   * them later.
+   * the orders with the highest numbers are forgotten. {@link OrderComparison#closeGaps} later
+   * fetches them from the order leader and compares them with the stock.
    */
   static final int MAX_BEYOND = 100_000;
 
@@ -37,9 +40,11 @@ final class AccountedOrders {
   private CompletableFuture<Void> compared = new CompletableFuture<>();
 
   /**
-   * Begins a comparison. Until it is complete, the catalog grants no holds.
+   * Begins a comparison of the stock with the order log. Until it is complete, the catalog grants
+   * no holds.
    *
    * @param accountedBelow the stock accounts for all orders with numbers below this value
+   * @return the future that the caller completes when the comparison is done
    */
   synchronized CompletableFuture<Void> begin(long accountedBelow) {
     compared.completeExceptionally(new IllegalStateException("another comparison began"));
@@ -68,10 +73,11 @@ final class AccountedOrders {
   }
 
   /**
-   * Records that the stock accounts for the orders of these settled holds.
+   * Records that the stock accounts for the orders of these settled holds. A hold is settled when
+   * an order has bought its units.
    *
-   * @param unknown holds that the catalog never made, so that the stock does not account for their
-   *     orders
+   * @param unknown the ids of those holds that the catalog never made. The stock does not account
+   *     for their orders, so they are skipped
    */
   synchronized void settled(List<Hold.Settled> holds, Set<UUID> unknown) {
     for (Hold.Settled hold : holds) {

@@ -11,14 +11,21 @@ import toystore.internal.stored.catalog.ProductChanges;
 import toystore.internal.stored.catalog.SetupChange;
 
 /**
- * Checks new products, pools, uses and descriptions before the leader proposes them. The state
- * cannot: logs contain such changes, and older replicas would make them.
+ * Checks a request that adds products or pools, or that sets a product's pools or a description,
+ * before the leader proposes it. A new name must not look like an existing name, and the catalog
+ * must not grow too large.
+ *
+ * <p>The replicated state machine cannot make these checks. Existing Raft logs contain changes that
+ * would fail them, and replicas of an older release would still apply such changes.
  */
 final class AdditionChecks {
   private final LookalikeCheck lookalikes;
   private final SizeCheck size;
 
-  /** Held from the checks to the commit, so that each request sees what the others have added. */
+  /**
+   * A request holds this lock from its checks until its commit, so that its checks see everything
+   * that earlier requests have added.
+   */
   private final ReentrantLock adding = new ReentrantLock(true);
 
   AdditionChecks(AppliedProducts applied) {
@@ -27,9 +34,9 @@ final class AdditionChecks {
   }
 
   /**
-   * Commits the changes if they pass.
+   * Checks the changes, and calls {@code commit} if they pass.
    *
-   * @throws ApiException with status 409 if they do not
+   * @throws ApiException with status 409 if a check fails
    */
   <T> T before(List<ProductChanges.Change> changes, Callable<T> commit) throws Exception {
     if (changes.stream().noneMatch(AdditionChecks::adds)) {

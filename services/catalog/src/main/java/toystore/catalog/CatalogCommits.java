@@ -18,7 +18,8 @@ import toystore.node.cache.ChangePublisher;
 
 /**
  * Commits the commands that change products, and publishes the changed products before clients get
- * the answers. Thread-safe.
+ * the answers. To <em>publish</em> a product is to let readers see its new state, once no front
+ * end's cache can show the old state (docs/internals/design/cache.md). Thread-safe.
  */
 final class CatalogCommits {
   private final CatalogState state;
@@ -27,7 +28,7 @@ final class CatalogCommits {
   private final ChangePublisher publisher;
   private final ConfirmedLeadership confirmed = new ConfirmedLeadership(Ticker.systemTicker());
 
-  /** Whether the log may have applied a command whose changes are not published yet. */
+  /** Whether a command may have been applied although its changes are not published yet. */
   private volatile boolean unpublished;
 
   CatalogCommits(
@@ -47,17 +48,20 @@ final class CatalogCommits {
 
   /**
    * Proposes a command, and publishes the products that the command changes. While the command
-   * commits, caches are told to drop the announced products. So a client waits for the commit or
-   * for the caches, whichever takes longer, and not for one after the other.
+   * commits, the caches of the front ends are told to drop the announced products. So a client
+   * waits for the commit or for the caches, whichever takes longer, and not for one after the
+   * other.
    *
    * <p>If the outcome is unknown, this method publishes nothing, and front ends may again cache the
    * announced products in their last published state. This is safe even if the command is applied
    * later, because no answer has described its effect yet. The catalog publishes the effect before
    * it sends the first answer that describes this effect ({@link CatalogCommand.Result#visible}).
    *
-   * <p>The catalog must be open, and must lead without interruption until the command is applied.
-   * If another catalog led during this time, it may have granted leases that this catalog does not
-   * know.
+   * <p>The catalog must be open ({@link CatalogOpening}), and must lead without interruption until
+   * the command is applied. If another catalog led during this time, it may have granted cache
+   * leases that this catalog does not know.
+   *
+   * @param announced the names of the products that the command will probably change
    */
   CatalogCommand.Result commit(CatalogCommand command, Set<String> announced) throws Exception {
     return confirmed.by(() -> commitAndPublish(command, announced));
@@ -90,9 +94,13 @@ final class CatalogCommits {
   }
 
   /**
-   * Refuses holds without a log entry. A refusal changes nothing, so it is a read.
+   * Refuses requests for holds without writing to the Raft log. A refusal changes nothing, so it is
+   * handled like a linearizable read: this method confirms the leadership, and publishes the
+   * products that the refusals describe.
    *
-   * @return null unless all holds are refused
+   * @param refusals returns the refusals, or null if at least one hold would be granted
+   * @return the refusals, or null if at least one hold would be granted or the leadership has
+   *     changed
    */
   CatalogCommand.@Nullable Result refuse(Supplier<CatalogCommand.@Nullable Result> refusals)
       throws Exception {
@@ -123,8 +131,8 @@ final class CatalogCommits {
 
   /**
    * Publishes the changes of commands that had an unknown outcome but were applied. Only {@link
-   * JournalFollower#publishMissed} calls this method, because a second caller that does not hold
-   * its lock would return before the first one has published.
+   * JournalFollower#publishMissed} may call this method, and it holds a lock during the call.
+   * Without that lock, a second caller could return while the first caller is still publishing.
    */
   void publishLate() throws Exception {
     if (unpublished) {

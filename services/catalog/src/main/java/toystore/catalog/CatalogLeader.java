@@ -21,7 +21,7 @@ import toystore.replica.Replica;
 import toystore.runtime.call.SocketNodeCaller;
 import toystore.settings.StoreConfig;
 
-/** The parts that change and publish the products while this catalog leads. */
+/** The components that change the products and show them to readers while this catalog leads. */
 record CatalogLeader(
     Replica<CatalogState> replica,
     CatalogOperations operations,
@@ -35,7 +35,7 @@ record CatalogLeader(
       Node node, Replica<CatalogState> replica, SocketNodeCaller caller, LeaderClient orders)
       throws IOException {
     StoreConfig config = node.config();
-    // An invalid file ends the process here, before it accepts requests.
+    // An invalid product file ends the process here, before it accepts requests.
     List<ProductCsv.Item> firstProducts =
         replica.state().isEmpty() ? readFirstProducts(node) : List.of();
     CacheSessions sessions = new CacheSessions(Ticker.systemTicker(), config.cache().lease());
@@ -106,7 +106,9 @@ record CatalogLeader(
   }
 
   NodeStatus status() {
-    // A start must not report success for a process that halts a moment later.
+    // In a store without further replicas, the catalog halts if it finds that the order log has
+    // lost changes. If several nodes share this process, the node is not ready until that check has
+    // passed. Otherwise a start could report success for a process that halts right afterwards.
     boolean mayHalt =
         !comparison.hasRuledOutLoss() && SharedProcess.isActive() && replica.haltsAtLoss();
     boolean ready = opening.isReady() && !mayHalt;

@@ -50,7 +50,9 @@ public final class CatalogMain {
   }
 
   /**
-   * Opens the files, and joins the group. Missed state comes from another member, or from a backup.
+   * Opens the replica's files, and joins the Raft group of the catalogs. If the replica needs state
+   * that it cannot get from the Raft log, it fetches this state from another member or, during a
+   * restore, from the backup.
    */
   private static Replica<CatalogState> open(
       Node node, LogEngines engines, SocketNodeCaller caller) {

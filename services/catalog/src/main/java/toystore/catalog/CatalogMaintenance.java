@@ -22,9 +22,13 @@ import toystore.node.timer.RestingTimer;
 import toystore.settings.CatalogSettings;
 
 /**
- * The periodic tasks of the catalog leader: sale times, restocking, the resolution of doubtful
- * holds by the order log, metrics of new products, and the deletion of old ended holds. On
- * followers, only the task that frees the list of the first products runs.
+ * Runs the periodic tasks of the catalog leader. The main tasks open and close sales at their
+ * times, restock products, resolve doubtful holds, register metrics for new products, and delete
+ * old holds that have ended. A hold is <em>doubtful</em> if the order leader has not reported its
+ * outcome in time, so that the catalog must ask for it.
+ *
+ * <p>A follower runs only one task, which frees the memory of the product list for the first
+ * import.
  */
 final class CatalogMaintenance implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(CatalogMaintenance.class.getName());
@@ -34,14 +38,20 @@ final class CatalogMaintenance implements AutoCloseable {
   private static final Duration RESOLVE_INTERVAL = Duration.ofMillis(100);
   private static final Duration CLOCK_INTERVAL = Duration.ofMillis(100);
 
-  /** How soon a resting task notices a new hold or a new sale time. */
+  /**
+   * The time between two runs of a task that has no work. An idle task notices a new hold or a new
+   * sale time within this time.
+   */
   private static final Duration REST = Duration.ofMillis(500);
 
   private static final Duration SHORTEST_PERIOD = Duration.ofMillis(50);
   private static final Duration METRICS_INTERVAL = Duration.ofSeconds(1);
   private static final Duration CONNECTIONS_INTERVAL = Duration.ofSeconds(10);
 
-  /** The order leader normally reports the outcome of a hold within 100 ms. */
+  /**
+   * How long a restock waits for the outcome of the holds on a product's last units. The order
+   * leader normally reports the outcome of a hold within 100 ms.
+   */
   private static final Duration RESTOCK_PATIENCE = Duration.ofMillis(500);
 
   /**
@@ -62,7 +72,10 @@ final class CatalogMaintenance implements AutoCloseable {
   private final Counter released;
   private final ScheduledThreadPoolExecutor timer;
 
-  /** The other tasks can wait for the order leader, and must not delay an opening. */
+  /**
+   * The timer that opens and closes sales. It has its own thread, because the other tasks can block
+   * while they wait for the order leader, and this must not delay the opening of a sale.
+   */
   private final RestingTimer clockTimer;
 
   private final RestingTimer resolveTimer;
@@ -114,7 +127,9 @@ final class CatalogMaintenance implements AutoCloseable {
                     && state.products().isDue(clock.nowMs() + REST.toMillis()));
     clockTimer.start();
     every(settings.restockInterval(), "restocking", this::restock);
-    // Without restocking, as in the store of a backup's check, the products stay as they are.
+    // This task turns off the refills that were the default before release 2.0.0. A store that
+    // never restocks skips it and leaves its products unchanged. An example is the temporary store
+    // in which a backup is checked.
     if (settings.restockTo() > 0) {
       every(METRICS_INTERVAL, "ending default refills", operations.defaultRefills()::end);
     }
@@ -148,7 +163,10 @@ final class CatalogMaintenance implements AutoCloseable {
     timer.scheduleWithFixedDelay(task, periodMs, periodMs, TimeUnit.MILLISECONDS);
   }
 
-  /** Returns a task that runs the step only while this node leads, and tells whether it leads. */
+  /**
+   * Returns a task that runs the step only while this node leads. The task returns whether this
+   * node leads.
+   */
   private BooleanSupplier asLeader(String name, PeriodicTask.Step step) {
     PeriodicTask task = PeriodicTask.named(name);
     return () -> task.call(() -> runAsLeader(step), true);
@@ -173,8 +191,9 @@ final class CatalogMaintenance implements AutoCloseable {
   }
 
   /**
-   * Step 7 of a purchase (docs/internals/design/purchase.md): only the order log decides what
-   * becomes of a doubtful hold.
+   * Asks the order leader for the outcomes of the doubtful holds, and applies these outcomes. Only
+   * the order log may decide whether such a hold is sold or released. This is step 7 of a purchase
+   * (docs/internals/design/purchase.md).
    */
   private void resolve() throws Exception {
     List<Hold.InDoubt> doubtful =
@@ -193,7 +212,8 @@ final class CatalogMaintenance implements AutoCloseable {
             OrderCalls.RESOLUTIONS.with(new Hold.InDoubtBatch(doubtful)),
             Deadline.in(RESOLVE_TIMEOUT));
     if (outcomes.isEmpty()) {
-      // The journal has taken these holds, and its moves are on their way.
+      // Records of the journal use all these holds. The order leader will send the stock changes of
+      // these records separately, and they end the holds.
       return;
     }
     operations.holds().hold(new Hold.Batch(List.of(), outcomes));

@@ -21,20 +21,23 @@ import toystore.protocol.api.RestockPolicy;
 import toystore.replica.LeadershipListener;
 
 /**
- * Decides when this catalog may publish products. A catalog that becomes leader opens after one
- * full lease: until then, caches can contain products that an earlier leader published. It opens at
- * once if the earlier leader has ended all leases ({@link TransferPreparation}).
+ * Decides when this catalog is <em>open</em>, which means that it may publish products to readers.
+ * A catalog that becomes leader opens after one full cache lease. Until then, the caches of front
+ * ends can contain products that an earlier leader published. The catalog opens at once if the
+ * earlier leader has ended all leases ({@link TransferPreparation}).
  *
- * <p>The earlier leader may have had a longer {@code cache.lease}. So the log has the length of the
- * leases, and a leader with another setting logs its own after its wait, before it grants one.
+ * <p>The earlier leader may have had a longer {@code cache.lease}. So the Raft log records the
+ * length of the leases, and a new leader waits for the longer of the recorded length and its own.
+ * If the two lengths differ, the leader records its own length after this wait and before it grants
+ * a lease.
  */
 final class CatalogOpening implements LeadershipListener {
   private static final System.Logger LOG = System.getLogger(CatalogOpening.class.getName());
   private static final long RETRY_MS = 200;
 
   /**
-   * The number of plain products in one log entry of the first import. With the longest names, the
-   * entry still fits in one message between replicas.
+   * The number of products without a sale setup that one Raft log entry of the first import
+   * contains. With the longest names, the entry still fits in one message between replicas.
    */
   private static final int PART = 2_000;
 
@@ -130,7 +133,10 @@ final class CatalogOpening implements LeadershipListener {
     }
   }
 
-  /** Logs the length of the leases unless the log has one. */
+  /**
+   * Writes this catalog's length of cache leases to the Raft log, if the catalog is open and no
+   * length is recorded yet.
+   */
   void logFirstLeaseLength() throws Exception {
     long leading;
     synchronized (this) {
@@ -175,14 +181,14 @@ final class CatalogOpening implements LeadershipListener {
   }
 
   /**
-   * Makes the log say that front ends may have leases. If the log says that all leases have ended,
-   * a catalog must do this before it grants the first lease.
+   * Records in the Raft log that front ends may have leases. If the Raft log says that all leases
+   * have ended, a catalog must call this method before it grants the first lease.
    */
   private void allowLeases(CompletableFuture<Void> leadership) throws InterruptedException {
     log(CatalogCommand.Leases.possible(proposer.timeMs()), leadership);
   }
 
-  /** Retries until the command is applied, or until another catalog leads. */
+  /** Proposes a command, and retries until the command is applied or another catalog leads. */
   private void log(CatalogCommand command, CompletableFuture<Void> leadership)
       throws InterruptedException {
     while (isCurrent(leadership)) {
@@ -199,8 +205,9 @@ final class CatalogOpening implements LeadershipListener {
   }
 
   /**
-   * Ends all cache sessions and lets none begin, although this catalog stays open. Front ends then
-   * read products from this catalog.
+   * Ends all cache sessions and lets no new session begin, although this catalog stays open. A
+   * session is one front end's unbroken series of leases. Without a session, a front end sends
+   * every product read to this catalog.
    *
    * @return whether this catalog still leads
    */
@@ -266,8 +273,9 @@ final class CatalogOpening implements LeadershipListener {
                   choosesRefills && position == 0));
       end = position;
       if (end > 0) {
-        // Otherwise the parts would fill the queue of unwritten rows, and the log would apply
-        // nothing during a large transaction. On a busy machine, the leader would seem to hang.
+        // Wait until H2 has this part. Otherwise the parts would fill the queue of rows that are
+        // not yet written to H2, and no entry could be applied while H2 writes them in one large
+        // transaction. On a busy machine, the leader would seem to hang.
         var _ = state.persist().join();
       }
     }
@@ -278,8 +286,10 @@ final class CatalogOpening implements LeadershipListener {
   }
 
   /**
-   * Where the part begins that ends here. A setup, and each pool in it, count as one more product.
-   * A description counts by its length.
+   * Returns the start index of the part of the import that ends at {@code end}, exclusive. A part
+   * has room for about {@link #PART} products without a sale setup. A sale setup takes the room of
+   * one more product, and so does each pool that the product uses. A description takes room
+   * according to its length.
    */
   static int partBefore(List<ProductCsv.Item> products, int end) {
     int position = end;

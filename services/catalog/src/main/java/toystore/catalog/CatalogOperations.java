@@ -4,7 +4,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import toystore.catalog.state.CatalogState;
 import toystore.node.cache.ChangePublisher;
 
-/** The list of the parts that decide what a leading catalog proposes to its log. */
+/** The components that decide which commands a leading catalog proposes to its Raft log. */
 record CatalogOperations(
     CatalogProposer proposer,
     CatalogCommits commits,

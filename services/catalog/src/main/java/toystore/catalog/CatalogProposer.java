@@ -19,7 +19,10 @@ record CatalogProposer(CatalogState state, ReplicatedLog log) {
   /** How long to wait until a command is applied. */
   static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  /** The estimated current time of the log, in milliseconds since 1970. */
+  /**
+   * Returns an estimate of the Raft log's current time, in milliseconds since 1970. The Raft log
+   * has its own clock, which the timestamps of its commands advance.
+   */
   long timeMs() {
     return state.clock().estimateMs();
   }
@@ -47,7 +50,8 @@ record CatalogProposer(CatalogState state, ReplicatedLog log) {
   }
 
   /**
-   * Proposes a fence and returns its index. Every replica keeps a copy of its stock at that index.
+   * Proposes a fence and returns its log index. A fence is an entry that changes nothing. Every
+   * replica keeps a copy of its stock at that index, so that the replicas can be compared.
    */
   long fence() throws Exception {
     return apply(new CatalogCommand.Fence(timeMs())).index();
@@ -63,7 +67,10 @@ record CatalogProposer(CatalogState state, ReplicatedLog log) {
     }
   }
 
-  /** Logs that some work has failed and will be tried again, unless another catalog leads now. */
+  /**
+   * Writes a warning to the node's log file that some work has failed and will be retried. Writes
+   * nothing if the work failed because this catalog is not the leader.
+   */
   static void logUnlessDeposed(String work, Exception e) {
     if (!(e instanceof NotLeaderException)) {
       LOG.log(Level.WARNING, work + " failed and will be tried again", e);

@@ -39,7 +39,11 @@ import toystore.replica.Replica;
 import toystore.settings.CacheSettings;
 import toystore.settings.StoreConfig;
 
-/** Serves the calls of a catalog for products and stock. Readers get the published state. */
+/**
+ * Serves the calls that other nodes and tools make to a catalog about products and stock. Readers
+ * get the published state of a product: the newest state that is committed and that no front end's
+ * cache contradicts (docs/internals/design/cache.md).
+ */
 final class CatalogRoutes {
   private final Replica<CatalogState> replica;
   private final HoldService holds;
@@ -105,7 +109,7 @@ final class CatalogRoutes {
         .serve(CatalogCalls.FULL_PRODUCTS, this::fullProducts)
         .serve(CatalogCalls.PRODUCT, this::product)
         .serve(CatalogCalls.PRODUCTS, this::products)
-        // Only a front end of release 2.0.0 asks at these two paths.
+        // Only front ends of release 2.0.0 use the next two paths.
         .serve(CatalogCalls.PRODUCTS.at("/filtered/products"), this::products)
         .serve(CatalogCalls.FULL_PRODUCTS.at("/full/filtered/products"), this::fullProducts)
         .serve(CatalogCalls.HOLD_STATUS, hold -> committed().holds().status(hold.id()))
@@ -124,7 +128,7 @@ final class CatalogRoutes {
             known -> CatalogCatchUp.page(state, new EndedHoldKey(known.after(), known.hold())));
   }
 
-  /** The state, once it has all committed entries. */
+  /** Waits until this replica has applied all committed entries, and returns its state. */
   private CatalogState committed() throws InterruptedException {
     replica.readGuard().awaitAllCommitted(timeout);
     return replica.state();
@@ -148,7 +152,10 @@ final class CatalogRoutes {
     return new ProductReadRequest.Answers(answers);
   }
 
-  /** An unknown name stays out of the log, because it could be a client's secret. */
+  /**
+   * Writes the read of a product to the request log. The name of an unknown product is left out,
+   * because a client could have sent a secret as the name.
+   */
   private void logRead(ShortProduct.@Nullable Versioned found) {
     requestLog.write(() ->
         found == null
@@ -176,13 +183,20 @@ final class CatalogRoutes {
     return shown;
   }
 
-  /** Makes a read of the full view linearizable, which also depends on sale times. */
+  /**
+   * Confirms the leadership, and then commits all sale openings and closes that are due. A
+   * linearizable read of a product's full view needs both steps, because this view shows whether
+   * the sale is open.
+   */
   private void awaitCurrentTimes() throws Exception {
     readCheck.await();
     clock.advance();
   }
 
-  /** The short view cannot say that a product is not listed, so it omits such products. */
+  /**
+   * Returns a page of products in the short view, which has only name, price and quantity. This
+   * view has no field that could mark a product as unlisted, so the page omits unlisted products.
+   */
   private Encoded<Data<List<ShortProduct>>> products(CatalogCalls.Listing listing)
       throws Exception {
     readCheck.await();

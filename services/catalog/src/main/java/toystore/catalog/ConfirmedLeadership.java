@@ -9,9 +9,12 @@ import org.jspecify.annotations.Nullable;
 import toystore.settings.CacheSettings;
 
 /**
- * The latest time at which no other catalog had taken over. A successor waits for one lease from
- * its start, so a lease that counts from this time needs no new confirmation, which would cost a
- * round among the replicas. Thread-safe.
+ * Remembers the latest time at which this catalog was certainly still the leader. Thread-safe.
+ *
+ * <p>The catalog uses this time to grant cache leases without confirming its leadership for each
+ * lease, which would cost a round trip to the other replicas. A new leader waits for the length of
+ * one lease after it takes over. So a lease is safe if its length is counted from the remembered
+ * time.
  */
 final class ConfirmedLeadership {
   private final Ticker ticker;
@@ -22,7 +25,9 @@ final class ConfirmedLeadership {
   }
 
   /**
-   * Runs an action that succeeds only if a majority has followed this catalog after its beginning.
+   * Runs an action, and if it succeeds, remembers its start time as a time of confirmed leadership.
+   * The action must succeed only if a majority of the replicas has accepted this catalog as leader
+   * after the action began. A commit is such an action.
    */
   <T extends @Nullable Object> T by(Callable<T> action) throws Exception {
     long begunNanos = ticker.read();
@@ -36,9 +41,11 @@ final class ConfirmedLeadership {
   }
 
   /**
-   * Returns how much shorter than usual a lease must be whose request arrived before this call.
+   * Returns the time by which a lease must be shortened. This is the age of the last confirmation
+   * of leadership if that confirmation is recent. Otherwise this method confirms the leadership
+   * again and returns zero. The request for the lease must have arrived before this call.
    *
-   * @param confirm runs unless the last confirmation is recent
+   * @param confirm confirms the leadership; it runs only if the last confirmation is not recent
    */
   Duration leaseDeduction(CacheSettings cache, Callable<?> confirm) throws Exception {
     Duration age = age();
@@ -50,7 +57,10 @@ final class ConfirmedLeadership {
   }
 
   /**
-   * A front end renews after a third of a lease. Half of the time after that stays for its call.
+   * Returns the age below which a confirmation is recent, and so the limit for shortening a lease.
+   * It is at most a quarter of a lease. A front end asks for a renewal after a third of a lease. At
+   * least half of the remaining time, after the allowance for clock drift, must be left for that
+   * call.
    */
   private static Duration maxAge(CacheSettings cache) {
     Duration lease = cache.lease();

@@ -18,9 +18,12 @@ import toystore.internal.stored.catalog.ProductChanges;
 import toystore.protocol.api.RestockPolicy;
 
 /**
- * Finds the products that refill only because that was the default before release 2.0.0, and turns
- * their refills off. Their rows do not show it, so the history decides. A backup has the history,
- * and needs no mark of an upgrade. Thread-safe.
+ * Finds the products that refill automatically only because that was the default before release
+ * 2.0.0, and turns their refills off. Thread-safe.
+ *
+ * <p>A product's row does not show whether its refills were chosen or are the old default, so this
+ * class looks the choice up in the products' change history. A backup contains this history, so a
+ * backup needs no flag that says whether the store was upgraded.
  */
 final class DefaultRefills {
   private static final System.Logger LOG = System.getLogger(DefaultRefills.class.getName());
@@ -33,10 +36,17 @@ final class DefaultRefills {
   private final CatalogOpening opening;
   private final CatalogCommits commits;
 
-  /** Edits share this lock. None may come between a look at the default refills and its use. */
+  /**
+   * Edits of products take the read lock, and {@link #end} takes the write lock. So no edit can
+   * choose refills for a product after {@link #end} has found the default refills and before it has
+   * turned them off.
+   */
   private final ReadWriteLock editing = new ReentrantReadWriteLock();
 
-  /** The leadership in which no product can refill by default any more. */
+  /**
+   * Identifies the period of leadership in which {@link #end} last succeeded; null before that. No
+   * product refills by default for the rest of that period.
+   */
   private volatile @Nullable CompletableFuture<Void> endedIn;
 
   DefaultRefills(
@@ -50,7 +60,10 @@ final class DefaultRefills {
     this.commits = commits;
   }
 
-  /** Runs an edit of products, which can choose whether a product refills. */
+  /**
+   * Runs an edit of products, and keeps {@link #end} from running at the same time, because the
+   * edit may set whether a product refills.
+   */
   <T> T duringEdit(Callable<T> edit) throws Exception {
     editing.readLock().lockInterruptibly();
     try {
@@ -61,8 +74,9 @@ final class DefaultRefills {
   }
 
   /**
-   * Turns off the default refills. Each leadership looks for them once, because a restore or a
-   * leader of release 2.0.0 that did not know the level yet can have added some.
+   * Turns off the default refills. The search runs once each time this catalog becomes leader,
+   * because such products can appear again. A restore can bring them back. A leader of release
+   * 2.0.0 can have added them before it learned the store's feature level.
    */
   void end() throws Exception {
     CompletableFuture<Void> ended = endedIn;
@@ -90,17 +104,24 @@ final class DefaultRefills {
     }
   }
 
-  /** The number of toys in a listing. It has them only if it begins with all ten. */
+  /**
+   * Returns the number of example toys at the start of a list of product names: 10 if the list
+   * begins with all ten toys in their order, otherwise 0.
+   */
   static int toys(List<String> names) {
     return names.stream().limit(TOYS.size()).toList().equals(TOYS) ? TOYS.size() : 0;
   }
 
-  /** The products for which nobody chose to refill, with the retired ones and without the toys. */
+  /**
+   * Returns the products that are set to refill although nobody chose this. The result includes
+   * retired products. It excludes the example toys, which keep their refills.
+   */
   static List<ProductRow> of(CatalogState state) {
     List<ProductRow> all = state.products().all();
     var _ = state.persist().join();
     Set<String> chosen = state.file().changedNames("restock", RestockPolicy.AUTO);
-    // A seller can retire a toy, and add another product under its name.
+    // A seller can retire an example toy, and add another product under its name. That product
+    // takes the toy's position, but is not treated as a toy.
     Set<String> added = state.file().changedNames("action", ProductChanges.Action.ADD);
     int toys = toys(all.stream().map(ProductRow::name).toList());
     return all.stream()

@@ -15,11 +15,18 @@ import toystore.internal.stored.step.BasketHold;
 import toystore.node.metrics.Meters;
 
 /**
- * Answers the order leader's calls for holds, and applies their outcomes. This class also decides
- * when young holds become doubtful, and deletes old ended ones. Thread-safe.
+ * Answers the order leader's requests for holds, and applies the outcomes of earlier holds. This
+ * class also deletes old holds that have ended. Thread-safe.
+ *
+ * <p>A hold is <em>doubtful</em> if the catalog must ask the order log for its outcome. This
+ * normally happens at the age {@code catalog.doubt-after}. This class makes holds doubtful earlier
+ * if a buyer waits for their units, or if the order leader has lost track of them.
  */
 final class HoldService {
-  /** How long an undecided hold may keep a buyer waiting before the order log must decide it. */
+  /**
+   * The age at which open holds become doubtful when a buyer is waiting for held units. It limits
+   * how long an undecided hold keeps that buyer waiting.
+   */
   private static final long CONTENDED_MS = 1_000;
 
   private final CatalogState state;
@@ -30,7 +37,10 @@ final class HoldService {
   private final Map<Class<? extends Hold.Answer>, Counter> holdCounters;
   private volatile Runnable onUnknownHold = () -> {};
 
-  /** Holds from before this time of the log are doubtful, however young they are. */
+  /**
+   * Open holds that were made before this time are doubtful, even if they are younger than {@code
+   * catalog.doubt-after}. The value is a time of the Raft log's clock.
+   */
   private final AtomicLong doubtBeforeMs = new AtomicLong();
 
   HoldService(
@@ -60,7 +70,8 @@ final class HoldService {
 
   /**
    * Applies the outcomes of earlier holds and makes new holds. Waits until the changes are
-   * published. New holds wait until the stock was compared with the order log.
+   * published, so that readers see them. New holds wait until the stock was compared with the order
+   * log ({@link OrderComparison}).
    */
   List<Hold.Answer> hold(Hold.Batch batch) throws Exception {
     if (!batch.holds().isEmpty()) {
@@ -93,11 +104,13 @@ final class HoldService {
   }
 
   /**
-   * The products that these holds will probably change, judged by the published quantities. Other
-   * products that the command changes are announced to caches after the commit. For example, the
-   * product of a released hold is not known earlier, because a release contains only the id of the
-   * hold. Products of holds that will probably be refused are not included, because caches would
-   * drop them for no reason.
+   * Returns the products that these holds will probably change, judged by the published quantities.
+   * The caches of the front ends are told to drop these products while the command commits.
+   *
+   * <p>Caches learn of other changed products after the commit. For example, the product of a
+   * released hold is not known earlier, because a release contains only the id of the hold.
+   * Products of holds that will probably be refused are not included, because caches would drop
+   * them for no reason.
    */
   private Set<String> expectedToChange(List<Hold> holds) {
     return holds.stream()
@@ -118,14 +131,19 @@ final class HoldService {
     return answer instanceof Hold.InsufficientStock lack && lack.contended();
   }
 
-  /** Answers the order leader's call about baskets, and waits until the changes are published. */
+  /**
+   * Applies a batch from the order leader, which has stock changes from the journal, released
+   * holds, and requests to hold baskets. Waits until the changes are published.
+   */
   BasketHold.Answers baskets(BasketHold.Batch batch) throws Exception {
     doubtBeforeMs.accumulateAndGet(proposer.timeMs() - batch.ownedForMs(), Math::max);
     accounted.awaitCompared(CatalogProposer.TIMEOUT);
     journal.observe(batch.moves());
     BasketHold.Answers answers = journal.follow(batch.moves(), batch.released(), batch.holds());
     if (answers.followed() > batch.moves().count()) {
-      // The call is late, or the order replicas got older files.
+      // The stock reflects more records than the journal had when this call was sent. Either the
+      // call was delayed, or the files of the order replicas were replaced by an older copy. A new
+      // comparison with the order log finds out which.
       onUnknownHold.run();
     }
     if (answers.answers().stream().anyMatch(BasketRules::isContended)) {
@@ -143,8 +161,9 @@ final class HoldService {
   }
 
   /**
-   * Sets the action that runs after the order leader has reported an order whose hold this catalog
-   * never made.
+   * Sets the action that runs when the stock and the order log seem to disagree. It runs after the
+   * order leader has reported an order whose hold this catalog never made, or a journal with fewer
+   * records than the stock reflects.
    */
   void onUnknownHold(Runnable action) {
     onUnknownHold = action;
@@ -152,8 +171,8 @@ final class HoldService {
 
   /**
    * Deletes the ended holds that were requested before a time. Does nothing until the stock was
-   * compared with the order log. The comparison treats every hold from before the prune horizon as
-   * ended, so it would overlook orders whose holds this catalog has never made.
+   * compared with the order log. After the deletion, the comparison treats every hold from before
+   * this time as ended. So it would overlook old orders whose holds this catalog has never made.
    */
   void prune(long beforeMs) throws Exception {
     if (!accounted.isCompared()) {

@@ -17,8 +17,10 @@ import toystore.internal.stored.checkout.StockMove;
 import toystore.internal.stored.step.BasketHold;
 
 /**
- * Applies the moves of the journal to the stock, together with the holds of baskets that arrive
- * with them. The pages of moves also tell the catalog the feature level. Thread-safe.
+ * Applies the moves of the journal to the stock. A <em>move</em> is the change of stock that one
+ * record of the journal causes. The order leader sends the moves in pages, together with requests
+ * to hold baskets, and this class commits both in one command. Each page also tells the catalog the
+ * store's feature level. Thread-safe.
  */
 final class JournalFollower {
   private final CatalogState state;
@@ -29,8 +31,9 @@ final class JournalFollower {
   private final AtomicInteger toldLevel = new AtomicInteger(FeatureLevel.BASE);
 
   /**
-   * Lets one change of the journal's cursor or one late publication run at a time. So whoever has
-   * the lock and has published knows that readers see all moves up to the cursor.
+   * Makes {@link #follow} and {@link #publishMissed} mutually exclusive. So a thread that holds the
+   * lock and has published all changes can be sure that readers see every move that was applied so
+   * far.
    */
   private final ReentrantLock following = new ReentrantLock();
 
@@ -47,7 +50,11 @@ final class JournalFollower {
     this.clock = clock;
   }
 
-  /** Commits a {@link CatalogCommand.Baskets}, unless it would only refuse. */
+  /**
+   * Applies the moves, releases the given holds, and holds the baskets, by committing a {@link
+   * CatalogCommand.Baskets}. If the command would change nothing and refuse all baskets, returns
+   * the refusals without a log entry.
+   */
   BasketHold.Answers follow(StockMove.Page moves, List<UUID> released, List<BasketHold> holds)
       throws Exception {
     following.lockInterruptibly();
@@ -55,13 +62,16 @@ final class JournalFollower {
       CatalogCommand.Result result = null;
       if (!holds.isEmpty()) {
         clock.advance();
-        // The first look is only a forecast, which spares other batches the confirmation of
-        // leadership.
+        // The first call of refusals only predicts the result, so that a batch that needs a log
+        // entry does not also pay for a confirmation of leadership. The second call, after that
+        // confirmation, decides.
         if (released.isEmpty() && state.holds().refusals(moves, holds) != null) {
           result = commits.refuse(() -> state.holds().refusals(moves, holds));
         }
       }
-      // Without an entry, no move is published beyond those that the sender knows of.
+      // The answer reports the number of journal records whose moves readers see. A refusal without
+      // a log entry publishes no further moves, so it reports the number that the order leader
+      // sent.
       long followed = moves.count();
       if (result == null) {
         result = commitBaskets(moves, released, holds);
@@ -98,15 +108,16 @@ final class JournalFollower {
         commits.commit(
             new CatalogCommand.Baskets(proposer.timeMs(), moves, released, holds), announced);
     publishMissed();
-    // The journal accounts for its orders, so the comparison need not fetch them.
+    // The moves have counted the units of these orders as sold, so OrderComparison need not fetch
+    // these orders.
     accounted.settled(orders, Set.of());
     return result;
   }
 
   /**
-   * Publishes the changes of commands that had an unknown outcome but were applied. Without this
-   * method, a restock could remain unpublished: a purchase would publish it, but clients do not buy
-   * a product that they see as out of stock.
+   * Publishes the changes of commands that had an unknown outcome but were applied, so that readers
+   * see these changes. Without this method, a restock could remain unpublished: a purchase would
+   * publish it, but clients do not buy a product that they see as out of stock.
    */
   void publishMissed() throws Exception {
     following.lockInterruptibly();
@@ -121,7 +132,10 @@ final class JournalFollower {
     var _ = proposer.apply(new CatalogCommand.Rewind(proposer.timeMs(), records));
   }
 
-  /** Notes the feature level in a page from the order leader. A late page may have a lower one. */
+  /**
+   * Records the feature level in a page from the order leader. Keeps the highest level, because a
+   * delayed page may have a lower level than an earlier page.
+   */
   void observe(StockMove.Page moves) {
     toldLevel.accumulateAndGet(moves.featureLevel(), Math::max);
   }

@@ -11,10 +11,16 @@ import toystore.internal.stored.catalog.ProductChanges;
 import toystore.internal.text.ProductName;
 import toystore.productfile.NameAppearance;
 
-/** Refuses new products and pools that look like others. */
+/**
+ * Refuses a new product or pool whose name looks the same as another name to a person, although the
+ * characters differ.
+ */
 record LookalikeCheck(AppliedProducts applied) {
 
-  /** Throws an {@link ApiException} with status 409 if the changes do not pass. */
+  /**
+   * Throws an {@link ApiException} with status 409 if a new name looks like a name in the catalog,
+   * or like another new name in these changes.
+   */
   void check(List<ProductChanges.Change> changes) {
     List<String> added =
         changes.stream()
@@ -28,7 +34,8 @@ record LookalikeCheck(AppliedProducts applied) {
       }
       String earlier = inRequest.putIfAbsent(NameAppearance.ignoringCase(name), name);
       String other = earlier == null ? applied.lookalike(name) : earlier;
-      // The state itself refuses a name that differs only in upper and lower case.
+      // Names that differ only in letter case pass here, because the state machine refuses them
+      // when it applies the command.
       if (other != null
           && !ProductName.ignoringCase(other).equals(ProductName.ignoringCase(name))) {
         String message =

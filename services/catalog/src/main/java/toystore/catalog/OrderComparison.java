@@ -19,18 +19,21 @@ import toystore.node.rpc.LeaderClient;
 import toystore.replica.LeadershipListener;
 
 /**
- * Compares the stock with the order log, and accounts for orders that the stock does not reflect.
+ * Compares the stock with the order log. If the stock does not reflect an order, this class
+ * <em>accounts for</em> the order: it makes the stock count the order's units as sold.
  *
  * <p>If the files of a catalog were replaced by an older copy, its stock does not reflect the
  * orders that were placed after the copy was made. If the catalog sold from that stock, it would
- * sell the same pieces twice. So a catalog that begins to lead first asks the order leader for all
+ * sell the same units twice. So a catalog that begins to lead first asks the order leader for all
  * orders that its stock might not reflect. The catalog repeats this comparison when the order
  * leader reports a hold that the catalog never made. If the order leader has not reported the order
  * with the next number after some time, the catalog requests this order and all later ones, and
  * continues to grant holds.
  *
- * <p>Until the first comparison is done, the catalog grants no holds, but it answers reads. Units
- * that it lacks become a shortfall, which returning units pay off first.
+ * <p>Until the first comparison is done, the catalog grants no holds, but it answers reads. If the
+ * orders need more units than are on hand, the catalog records the difference as a
+ * <em>shortfall</em>. Units that buyers return first reduce the shortfall, before any unit is on
+ * hand again.
  */
 final class OrderComparison implements LeadershipListener {
   private static final System.Logger LOG = System.getLogger(OrderComparison.class.getName());
@@ -39,8 +42,9 @@ final class OrderComparison implements LeadershipListener {
   private static final Duration PAUSE_IF_ARCHIVED = Duration.ofSeconds(10);
 
   /**
-   * An order leader always decides fewer purchases than this at the same time, because each front
-   * end sends at most two batches at once.
+   * The number of consecutive orders with ended holds that {@link #skipKnown} must find. An order
+   * leader always decides fewer purchases than this at the same time, because each front end sends
+   * at most two batches at once.
    */
   static final int ENOUGH = 10_000;
 
@@ -53,7 +57,9 @@ final class OrderComparison implements LeadershipListener {
   private final LeaderClient orders;
 
   /**
-   * Hears that the order log has lost changes which the stock reflects, before they are forgotten.
+   * Called with a description when the order log has lost changes that the stock reflects. The call
+   * comes before the catalog adjusts itself to the shorter order log, which removes the evidence of
+   * the loss.
    */
   private final Consumer<String> onLoss;
 
@@ -134,7 +140,8 @@ final class OrderComparison implements LeadershipListener {
 
   /**
    * Fetches the orders from {@link AccountedOrders#below} on, and accounts for them. Does nothing
-   * if {@link AccountedOrders#below} has changed since the last call.
+   * if {@link AccountedOrders#below} has changed since the last call, because the reports of the
+   * order leader are then still making progress.
    */
   void closeGaps() throws Exception {
     long below = accounted.below();
@@ -146,8 +153,8 @@ final class OrderComparison implements LeadershipListener {
   }
 
   /**
-   * Returns a number below which no later comparison of this catalog needs any order, so that these
-   * orders can be archived.
+   * Stores the order number at which the next comparison begins, and returns it. No later
+   * comparison of this catalog needs the orders below this number, so they can be archived.
    *
    * @throws toystore.internal.http.ApiException with status 503 if a comparison is not complete
    */
@@ -157,12 +164,18 @@ final class OrderComparison implements LeadershipListener {
     return state.ordersBelow();
   }
 
-  /** Whether the order log has once been found to have all that the stock reflects. */
+  /**
+   * Returns whether a comparison in this process has found that the order log still has every
+   * change that the stock reflects.
+   */
   boolean hasRuledOutLoss() {
     return lossRuledOut;
   }
 
-  /** Fetches and applies the moves that the stock lacks. */
+  /**
+   * Fetches and applies the stock changes of those journal records that the stock does not reflect
+   * yet.
+   */
   private void followJournal() throws Exception {
     long end = Long.MAX_VALUE;
     for (long from = state.followed(); from < end; from = state.followed()) {
@@ -236,7 +249,7 @@ final class OrderComparison implements LeadershipListener {
   }
 
   /**
-   * Skips the orders whose pieces the stock certainly counts as sold. Only the first start after an
+   * Skips the orders whose units the stock certainly counts as sold. Only the first start after an
    * upgrade needs this method: the file of an older version does not say for which orders the stock
    * accounts, and it would take long to compare every order.
    *
@@ -269,7 +282,8 @@ final class OrderComparison implements LeadershipListener {
   }
 
   /**
-   * Makes the stock count the pieces of these orders as sold, and publishes the changed products.
+   * Makes the stock count the units of these orders as sold, and lets readers see the changed
+   * products.
    *
    * @param ordersBelow after this command, the stock accounts for all orders with numbers below
    *     this value
@@ -281,7 +295,7 @@ final class OrderComparison implements LeadershipListener {
     return result.unknown().size();
   }
 
-  /** The order log no longer contains orders that the stock may lack. */
+  /** Thrown if the comparison needs orders that were archived and dropped from the order log. */
   private static final class OrdersArchivedException extends IOException {
     private static final long serialVersionUID = 1L;
 

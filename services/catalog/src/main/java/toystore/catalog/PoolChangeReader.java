@@ -9,7 +9,10 @@ import toystore.catalog.state.CatalogState;
 import toystore.db.log.NotLeaderException;
 import toystore.internal.message.PoolChanges;
 
-/** Answers the order leader's call for the shared rows. Thread-safe. */
+/**
+ * Answers the calls with which the order leader updates its copy of the pools and of the products
+ * that have ever used a pool. Thread-safe.
+ */
 final class PoolChangeReader {
   private final CatalogState state;
   private final CatalogProposer proposer;
@@ -36,7 +39,10 @@ final class PoolChangeReader {
     this.clock = clock;
   }
 
-  /** Publishes what the answer describes before it returns. */
+  /**
+   * Returns the next page of changed rows. Before it returns, this method lets all readers see the
+   * rows in the page, so that no front end can show an older state than the order leader has got.
+   */
   PoolChanges.Page poolChanges(PoolChanges.Since since) throws Exception {
     CompletableFuture<Void> leadership = commits.openLeadership();
     if (since.contended()) {

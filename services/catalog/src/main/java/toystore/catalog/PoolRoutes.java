@@ -25,7 +25,11 @@ import toystore.settings.StoreConfig;
 
 /** The endpoints at which the catalog leader shows pools, to clients and to the order leader. */
 final class PoolRoutes {
-  /** While anybody waits, the order leader tells the lengths more often than this. */
+  /**
+   * How long a read of pools waits for the first report of the queue lengths after this catalog
+   * began to lead. While any checkout waits in a queue, the order leader reports the lengths at
+   * shorter intervals than this.
+   */
   private static final Duration LENGTHS_PATIENCE = Duration.ofSeconds(1);
 
   private static final int MAX_RISKS = 100;
@@ -69,7 +73,7 @@ final class PoolRoutes {
         .serve(CatalogCalls.POOL, this::pool)
         .serve(CatalogCalls.POOLS, this::pools)
         .serve(CatalogCalls.SETUP_RISKS, _ -> risks())
-        // Only a front end of release 2.0.0 asks at this path.
+        // Only front ends of release 2.0.0 use this path.
         .serve(CatalogCalls.POOLS.at("/filtered/pools"), this::pools);
   }
 

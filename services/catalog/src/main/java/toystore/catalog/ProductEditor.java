@@ -23,7 +23,10 @@ import toystore.replica.StartupWait;
 final class ProductEditor {
   private static final System.Logger LOG = System.getLogger(ProductEditor.class.getName());
 
-  /** If a request has more changes than this, the log message says only how many. */
+  /**
+   * If a request has more changes than this, the message in the node's log file gives only the
+   * number of changed products.
+   */
   private static final int MAX_NAMED = 10;
 
   private final CatalogState state;
@@ -55,22 +58,27 @@ final class ProductEditor {
   }
 
   /**
-   * Changes products as a person has requested, and waits until the changes are published.
+   * Changes products as a person has requested, and waits until readers see the changes.
    *
-   * @param identified whether the user is the name of a token or certificate
+   * @param identified whether the request's user name is authenticated, because it comes from a
+   *     token or a certificate
    * @throws ApiException if one of the changes is impossible; then nothing has changed
    */
   ProductChanges.Changed edit(ProductChanges request, boolean identified) throws Exception {
     boolean isSetup = request.changes().stream().anyMatch(this::isSetup);
     if (isSetup || !request.areBasic() || request.changes().stream().anyMatch(this::addsRetired)) {
-      // A correction needs a stock that is right.
+      // These changes, such as a correction of the stock, depend on the current stock. So they wait
+      // until the stock was compared with the order log.
       accounted.awaitCompared(CatalogProposer.TIMEOUT);
     }
     if (isSetup) {
-      // An older replica would make a change that this one refuses.
+      // Wait for the feature level at which every replica checks a sale setup for risks. A replica
+      // of an older release would apply a change that this release refuses.
       gate.await(this::judges, () -> "one runs an older version or does not answer");
     }
-    // The log finds a repetition under the client's own id only once it follows the journal.
+    // With ownKey, the request is recorded under an id that is derived from the key and the user,
+    // so that different users can use the same key. The state machine looks for a repeated request
+    // under such an id only once the stock reflects at least one record of the journal.
     boolean ownKey =
         identified && KeyIds.isShared(request.id()) && gate.opens(() -> state.followed() > 0);
     journal.publishMissed();
@@ -114,7 +122,10 @@ final class ProductEditor {
     return journal.level() >= FeatureLevel.SAFE_RESCUES;
   }
 
-  /** Whether a change can bring one of the {@link SetupRisks}, or gets a default from the level. */
+  /**
+   * Returns whether a change needs the feature level {@code SAFE_RESCUES}. It does if it can cause
+   * one of the {@link SetupRisks}, or if it gets a default value that this level introduces.
+   */
   private boolean isSetup(ProductChanges.Change change) {
     SetupChange setup = requireNonNullElse(change.terms(), SetupChange.NONE);
     ProductRow row = state.products().get(change.name());

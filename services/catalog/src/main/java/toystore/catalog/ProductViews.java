@@ -19,27 +19,36 @@ import toystore.node.cache.ChangePublisher;
 import toystore.protocol.api.Product;
 
 /**
- * What readers see of products: the published state, or the applied state of a product that has
- * ever used a pool (docs/internals/design/cache.md). The caller confirms that this catalog leads.
+ * Builds the views of products that readers get. The caller must confirm that this catalog leads.
  *
- * <p>A purchase changes the quantity of every product in its pool, so these products are not
- * cached. Holds in a pool then need no announcement, but each read costs a call to the catalog.
+ * <p>Readers normally get the <em>published</em> state of a product: the newest committed state
+ * that no front end's cache contradicts (docs/internals/design/cache.md). For a product that has
+ * ever used a pool, they get the <em>applied</em> state, directly from the state machine.
+ *
+ * <p>Products with pools are not cached, because one purchase changes the quantity of every product
+ * that uses the pool. So a hold in a pool needs no invalidation of caches, but each read costs a
+ * call to the catalog.
  */
 record ProductViews(AppliedProducts applied, ChangePublisher publisher) {
   /**
-   * The version that is published for a product that readers get from the applied state. No version
-   * is newer, so the mark is set once, after an invalidation, and stays.
+   * A special version that marks a published product as never cached, so that readers get its
+   * applied state. It is the highest possible version. So the mark is published only once, after an
+   * invalidation of the caches, and no later state replaces it.
    */
   private static final long UNCACHED = Long.MAX_VALUE;
 
   /**
    * A product as a reader sees it.
    *
-   * @param applied the source of this state, or null if it is the published one
+   * @param applied the applied state from which {@code product} was made, or null if {@code
+   *     product} is the published state
    */
   record Shown(ShortProduct.Versioned product, @Nullable EffectiveProduct applied) {}
 
-  /** What must be published for these rows. Pools never are. */
+  /**
+   * Returns the states to publish for these rows. Pools are left out, and a product that has ever
+   * used a pool gets the version {@link #UNCACHED}.
+   */
   static List<ShortProduct.Versioned> toPublish(Collection<ProductRow> rows) {
     return rows.stream()
         .filter(row -> !row.pool())
@@ -50,12 +59,15 @@ record ProductViews(AppliedProducts applied, ChangePublisher publisher) {
         .toList();
   }
 
-  /** Whether this published state says that no cache has the product, or ever gets it. */
+  /**
+   * Returns whether this published state has the mark {@link #UNCACHED}. No cache contains such a
+   * product, and no cache ever will.
+   */
   static boolean isUncached(ShortProduct.@Nullable Versioned published) {
     return published != null && published.version() == UNCACHED;
   }
 
-  /** The answer to a front end that does not have a product in its cache. */
+  /** Returns the answer to a front end that has a cache miss for this product. */
   ProductReadRequest.Answer read(String name) {
     ProductReadRequest.Answer answer = publisher.read(name);
     return isUncached(answer.product())
@@ -64,9 +76,9 @@ record ProductViews(AppliedProducts applied, ChangePublisher publisher) {
   }
 
   /**
-   * A product on sale.
+   * Returns the product with this name.
    *
-   * @throws ApiException with status 404 or 410 if there is none
+   * @throws ApiException with status 404 if there is no such product, or 410 if it is retired
    */
   Shown product(String name) {
     ProductReadRequest.Answer answer = publisher.read(name);
@@ -82,8 +94,10 @@ record ProductViews(AppliedProducts applied, ChangePublisher publisher) {
   }
 
   /**
-   * The products on sale after the named one that a filter selects. Fewer than {@code limit} only
-   * if no more follow.
+   * Returns the next page of the products that are not retired and that pass both filters. The page
+   * has fewer than {@code limit} products only if it is the last page.
+   *
+   * @param after the name of the last product of the previous page, or null for the first page
    */
   List<Shown> page(
       @Nullable String after, int limit, RowFilter filter, Predicate<ProductRow> included) {
@@ -109,7 +123,10 @@ record ProductViews(AppliedProducts applied, ChangePublisher publisher) {
     return page;
   }
 
-  /** The place of the product after which a page begins, or -1 for the first page. */
+  /**
+   * Returns the listing position of the product after which a page begins, or -1 for the first
+   * page.
+   */
   private int place(@Nullable String name) {
     if (name == null) {
       return -1;
@@ -122,9 +139,10 @@ record ProductViews(AppliedProducts applied, ChangePublisher publisher) {
   }
 
   /**
-   * The full view.
+   * Returns the full view of a product, which has all fields of the API and not only name, price
+   * and quantity.
    *
-   * @param storeRefills whether the store restocks at all
+   * @param storeRefills whether automatic restocking is turned on in the store's settings
    */
   Product full(Shown shown, boolean storeRefills) {
     EffectiveProduct applied = shown.applied();

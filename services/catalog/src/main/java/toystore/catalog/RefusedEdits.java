@@ -11,9 +11,15 @@ import toystore.internal.stored.catalog.ProductChanges;
 import toystore.node.rpc.RecentRefusals;
 import toystore.protocol.api.Refusal;
 
-/** The {@link RecentRefusals} of changes of products, which are exceptions rather than answers. */
+/**
+ * Keeps a delayed attempt to change products from taking effect after a retry of the same request
+ * was refused. This class adapts {@link RecentRefusals}, which expects refusals as return values,
+ * to edits of products, which throw their refusals as exceptions.
+ */
 final class RefusedEdits {
-  /** Has either the changed products or a problem. */
+  /**
+   * The result of an edit: either the changed products, or the problem for which it was refused.
+   */
   record Outcome(
       ProductChanges.@Nullable Changed changed,
       @Nullable ApiProblem problem,
@@ -25,7 +31,10 @@ final class RefusedEdits {
           outcome -> outcome.changed() == null,
           new Outcome(null, new ApiProblem(503, RecentRefusals.IN_PROGRESS), null));
 
-  /** Makes the edit, unless a repetition of its request has passed it and was refused. */
+  /**
+   * Runs the edit, unless a retry of the same request has overtaken this attempt and was refused.
+   * In that case, throws the same refusal.
+   */
   ProductChanges.Changed decide(ProductChanges request, Callable<ProductChanges.Changed> edit)
       throws Exception {
     Outcome outcome = refusals.decide(List.of(request), _ -> List.of(attempt(edit))).getFirst();

@@ -47,13 +47,13 @@ final class Restocker {
   }
 
   /**
-   * Restocks the products that are sold out. A product is not sold out while some of its units are
-   * held or reserved, because they may return.
+   * Restocks the products that refill automatically and are sold out. A product is not sold out
+   * while some of its units are held or reserved, because they may return.
    *
    * @param wanted the quantity on hand afterwards; 0 restocks nothing
-   * @param patience how long to wait for such holds, so that a product whose last units were just
-   *     bought need not wait for the next restock
-   * @return whether any product was sold out
+   * @param patience how long to wait for the outcome of holds on a product's last units, so that a
+   *     product whose last units were just bought need not wait for the next restock
+   * @return whether any product was restocked
    */
   boolean restock(long wanted, Duration patience) throws Exception {
     journal.publishMissed();
@@ -68,7 +68,8 @@ final class Restocker {
           CatalogCommand.Restock.atLevel(journal.level(), proposer.timeMs(), wanted, MAX_RESTOCKED);
       List<ProductRow> empty = state.products().outOfStock(command::refills, MAX_RESTOCKED);
       if (!empty.isEmpty()) {
-        // A restock cannot leave out the products that refill only by the old default.
+        // Some products may be set to refill only because that was the default before release
+        // 2.0.0. The restock command cannot skip them, so their refills are turned off first.
         defaultRefills.end();
         any |= restock(command, empty);
       }

@@ -7,16 +7,22 @@ import java.util.function.LongSupplier;
 import toystore.catalog.state.AppliedProducts;
 import toystore.catalog.state.CatalogCommand;
 
-/** Logs that sale times have passed, as the wall clock of the leader decides. Thread-safe. */
+/**
+ * Opens and closes sales at their times. When the leader's wall clock passes the opening time or
+ * the closing time of a product or pool, this class records that in the Raft log. Thread-safe.
+ */
 final class SaleClock {
-  /** The largest number of rows that one entry opens or closes. */
+  /** The largest number of products and pools that one entry of the Raft log opens or closes. */
   private static final int MAX_ROWS = 2_000;
 
   private final AppliedProducts applied;
   private final CatalogProposer proposer;
   private final LongSupplier wallClockMs;
 
-  /** Many requests arrive at an opening. One of them logs it. */
+  /**
+   * Many requests arrive at once when a sale opens. This lock lets one of them commit the opening
+   * while the other requests wait.
+   */
   private final ReentrantLock logging = new ReentrantLock();
 
   SaleClock(AppliedProducts applied, CatalogProposer proposer, LongSupplier wallClockMs) {
@@ -30,7 +36,10 @@ final class SaleClock {
     return wallClockMs.getAsLong();
   }
 
-  /** Returns when the log has all openings and closes up to now. Logs nothing if none is due. */
+  /**
+   * Commits all openings and closes that are due, and returns once they are applied. Writes nothing
+   * to the Raft log if no opening or close is due.
+   */
   void advance() throws Exception {
     long nowMs = nowMs();
     if (!applied.isDue(nowMs)) {

@@ -19,13 +19,16 @@ final class StockMetrics {
   private final int maxProducts;
   private final MeterRegistry metrics;
 
-  /** The pools that have gauges. They have the same limit as the products, but count apart. */
+  /**
+   * The names of the pools that have gauges. Up to {@link #maxProducts} pools get gauges, in
+   * addition to the products.
+   */
   private final Set<String> pools = new HashSet<>();
 
   /** The number of products that have gauges. */
   private int products;
 
-  /** The place of the last row that was looked at for these, or -1. */
+  /** The listing position of the last row that the search for new products has visited, or -1. */
   private int last = -1;
 
   /** Registers the gauge for the number of products. */
@@ -52,7 +55,8 @@ final class StockMetrics {
         last = row.place();
       }
     } while (!rows.isEmpty());
-    // A pool that was retired can return to its place, so the search begins at the first.
+    // The search for pools always starts at the beginning, because a retired pool that is added
+    // again gets its old listing position back.
     for (ProductRow pool : applied.poolsAfter(-1, maxProducts)) {
       if (pools.size() < maxProducts && pools.add(pool.name())) {
         poolGauge(pool.name(), "free", ProductRow::onHand);

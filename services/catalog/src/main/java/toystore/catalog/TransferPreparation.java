@@ -10,18 +10,22 @@ import toystore.node.cache.CacheSessions;
 import toystore.replica.LeadershipListener;
 
 /**
- * Ends all cache leases before a planned transfer of leadership, and records this in the log. The
- * next leader then opens at once, instead of after one full lease. This catalog continues to sell
- * during the preparation, and front ends read products from it.
+ * Ends all cache leases before a planned transfer of leadership, and records this in the Raft log.
+ * The next leader can then serve at once. Otherwise it would first have to wait for one full lease.
+ * This catalog continues to sell during the preparation, and front ends read products from it
+ * instead of from their caches.
  *
- * <p>If the log gives up the transfer, this catalog grants leases again.
+ * <p>If the Raft engine abandons the transfer, this catalog grants leases again.
  *
- * <p>The next leader records that leases may exist before it grants one.
+ * <p>Before the next leader grants a lease, it records in the Raft log that leases may exist again.
  */
 final class TransferPreparation implements LeadershipListener {
   private static final System.Logger LOG = System.getLogger(TransferPreparation.class.getName());
 
-  /** The log has given up a transfer if it has not asked for this time. */
+  /**
+   * The time after which a transfer is considered abandoned if the Raft engine has not called
+   * {@link #readyForTransfer} again.
+   */
   static final Duration GIVEN_UP = Duration.ofSeconds(2);
 
   private static final Duration POLL = Duration.ofMillis(50);
@@ -34,7 +38,10 @@ final class TransferPreparation implements LeadershipListener {
 
   private long term;
 
-  /** The leadership that is being prepared for a transfer, or null. */
+  /**
+   * Identifies the period of leadership whose transfer is being prepared ({@link
+   * CatalogOpening#currentLeadership}), or is null if no preparation is running.
+   */
   private @Nullable CompletableFuture<Void> preparing;
 
   private boolean ready;
@@ -62,7 +69,8 @@ final class TransferPreparation implements LeadershipListener {
   public synchronized boolean readyForTransfer() {
     CompletableFuture<Void> leadership = opening.currentLeadership();
     if (!CatalogOpening.isOpen(leadership)) {
-      // This catalog has granted no leases, and cannot speak for those of an earlier leader.
+      // There is nothing to prepare. This catalog has granted no leases yet, and it cannot declare
+      // that the leases of an earlier leader have ended.
       return true;
     }
     askedNanos = System.nanoTime();

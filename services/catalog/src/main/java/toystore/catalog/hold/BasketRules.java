@@ -29,9 +29,12 @@ import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Refusal;
 
 /**
- * The catalog's decisions about baskets, and how its stock follows the journal of the order log
- * (docs/internals/design/checkout.md). Like {@link HoldRules}, they use neither storage nor
- * network.
+ * The rules by which the catalog holds baskets and applies the moves of the journal
+ * (docs/internals/design/checkout.md). A <em>move</em> is the change of stock that one record of
+ * the journal causes. Like {@link HoldRules}, these rules use neither storage nor network.
+ *
+ * <p>Some rules handle a catalog with <em>outdated files</em>. Its files were replaced by an older
+ * copy, so the journal can refer to holds, products and pools that the catalog does not have.
  */
 public final class BasketRules {
   private static final BasketHold.Answer ENDED =
@@ -48,17 +51,21 @@ public final class BasketRules {
 
   private BasketRules() {}
 
-  /** Whether a basket waits for open holds. No other undecided answer depends on them. */
+  /**
+   * Returns whether the answer leaves a basket undecided because other open holds have the units
+   * that it needs. The other undecided answers do not depend on open holds.
+   */
   public static boolean isContended(BasketHold.Answer answer) {
     return answer.equals(CONTENDED);
   }
 
   /**
-   * Holds each line and each pool under a hold of its own, or none. A repetition has no further
-   * effect.
+   * Holds the whole basket or nothing. Each line and each pool gets a hold of its own. A repeated
+   * request has no further effect.
    *
-   * @param level the feature level of the order log, which must be able to record the answer
-   * @param room bounds the pools in all answers of one command, which the request's size does not
+   * @param level the feature level of the order log, which must be high enough to record the answer
+   * @param room limits the bytes that the lists of pools take in all answers of one command. The
+   *     size of the request does not limit them, because a basket names only products
    */
   public static BasketHold.Answer hold(
       HoldRules.Inventory inventory, BasketHold basket, long timeMs, int level, ByteBudget room) {
@@ -68,13 +75,19 @@ public final class BasketRules {
         : grant(inventory, basket, verdict.shares(), timeMs);
   }
 
-  /** Why {@link #hold} would hold nothing, or null if it would hold the basket. Changes nothing. */
+  /**
+   * Returns the refusal that {@link #hold} would return, or null if it would hold the basket.
+   * Changes nothing.
+   */
   public static BasketHold.@Nullable Answer refusal(
       HoldRules.Inventory inventory, BasketHold basket, int level, ByteBudget room) {
     return judge(inventory, basket, level, room).refusal();
   }
 
-  /** Why a basket gets nothing, or else what it takes of pools. */
+  /**
+   * The decision about a basket. If {@code refusal} is null, the basket can be held, and {@code
+   * shares} lists the units that it takes from each pool.
+   */
   private record Verdict(BasketHold.@Nullable Answer refusal, List<PoolShare> shares) {}
 
   private static Verdict judge(
@@ -105,7 +118,8 @@ public final class BasketRules {
 
   private static BasketHold.Granted grant(
       HoldRules.Inventory inventory, BasketHold basket, List<PoolShare> shares, long timeMs) {
-    // The pools come first, so that each line gets the version after the whole basket.
+    // A product's version includes the versions of its pools. The pools are held first, so that the
+    // quote of each line has the version that the product has after the whole basket is held.
     List<BasketHold.HeldPool> pools = new ArrayList<>();
     for (PoolShare share : shares) {
       ProductRow pool = requireNonNull(inventory.product(share.name()));
@@ -130,7 +144,11 @@ public final class BasketRules {
     return open == null ? HoldRules.open(inventory, row, wanted, timeMs) : open;
   }
 
-  /** Why the open holds of a repeated basket are not those that it needs today, or null. */
+  /**
+   * Checks a repeated request whose holds are already open. Returns a refusal if these holds differ
+   * from the holds that the basket needs now, for example because a product uses other pools.
+   * Otherwise returns null.
+   */
   private static BasketHold.@Nullable Answer mismatch(
       HoldRules.Inventory inventory, BasketHold basket, Demand demand) {
     if (demand.problem() != null) {
@@ -161,7 +179,9 @@ public final class BasketRules {
     if (problem != null) {
       return denied(problem);
     }
-    // The holds of a basket that no record uses can be released one by one, in any order.
+    // If no journal record uses a basket, its holds can be released one by one, in any order. So
+    // the holds of its pools are checked too. If such a hold is open or has ended, the basket was
+    // held before and must not be held again.
     for (int i = basket.lines().size(); i < demand.needs().size(); i++) {
       UUID id = CheckoutIds.line(basket.holdId(), i);
       if (inventory.openHold(id) != null || HoldRules.hasEnded(inventory, id)) {
@@ -209,11 +229,12 @@ public final class BasketRules {
   }
 
   /**
-   * Applies those moves of a page that come next, so that each is applied once and in its turn.
+   * Applies the moves of a page that were not applied yet, so that each move is applied once and in
+   * the order of the journal. Ignores a page that begins after a gap.
    *
-   * @param followed the number of records whose moves were applied before
-   * @param ordersBelow the stock accounts for all orders with numbers below this value
-   * @return the new number of these records
+   * @param followed the number of journal records whose moves were applied before
+   * @param ordersBelow the stock already counts all orders with numbers below this value as sold
+   * @return the number of journal records whose moves are applied afterwards
    */
   public static long follow(
       HoldRules.Inventory inventory, long followed, long ordersBelow, StockMove.Page page) {
@@ -234,7 +255,8 @@ public final class BasketRules {
             pool.withSetup(Setups.calledOff(pool.saleSetup(), state, wallMs)).nextVersion(), false);
       }
     }
-    // A cancellation can overtake the report that settles the hold of its order.
+    // A cancellation can arrive before the order leader's report that the hold of the cancelled
+    // order was sold. So count the order's units as sold before they are returned.
     OrdersSince.Sale order = move.cancelled();
     if (order != null
         && order.number() >= ordersBelow
@@ -247,7 +269,9 @@ public final class BasketRules {
       int units = move.moved(share.name(), share.units());
       ProductRow pool = poolOrNew(inventory, share.name());
       if (move.way().taken() > 0 && pool.saleSetup().calledOff() == CallOffState.DONE) {
-        // Older files lack the reopening. The pool stays closed, but needs a new call-off.
+        // Buyers took units of a pool whose call-off is complete. So the pool was opened again, and
+        // this catalog has outdated files that lack that change. The pool stays closed, but loses
+        // its mark as called off, because the new orders need a new call-off.
         pool = pool.withSetup(Setups.calledOff(pool.saleSetup(), null, 0));
       }
       if (settleLacks(inventory, move, lines + i)) {
@@ -278,9 +302,12 @@ public final class BasketRules {
   }
 
   /**
-   * Ends one of the holds of a move that takes held units.
+   * Settles the hold of one line or pool, if the move turns held units into reserved or sold units.
+   * Does nothing for other moves.
    *
-   * @return whether the catalog lacks that hold, as only one with older files does
+   * @param index the position of the hold in the basket, in which the lines come before the pools
+   * @return true if the move needs this hold but the hold is not open. This happens only in a
+   *     catalog with outdated files
    */
   private static boolean settleLacks(HoldRules.Inventory inventory, StockMove move, int index) {
     if (move.way().taken() <= 0) {
@@ -295,8 +322,12 @@ public final class BasketRules {
   }
 
   /**
-   * Older files may not know that a product has joined a pool, and must not sell past it. A move
-   * without pools frees no product: its hold may be from before the product joined.
+   * Returns the product with the pools that a move has recorded for it. A catalog with outdated
+   * files may not know that the product has joined a pool, and would then sell it without regard to
+   * the pool's stock.
+   *
+   * <p>A move without pools leaves the product's pools unchanged, because its hold may have been
+   * made before the product joined them.
    */
   private static ProductRow adopt(
       HoldRules.Inventory inventory, ProductRow product, List<PoolUse> uses) {

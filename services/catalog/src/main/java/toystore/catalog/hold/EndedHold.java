@@ -4,10 +4,11 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import java.util.UUID;
 
 /**
- * A hold that was settled or released.
+ * A hold that has ended. It was either settled, because its units were sold or reserved, or
+ * released, so that its units are on hand again.
  *
- * @param settled whether an order refers to the hold; otherwise the hold was released
- * @param logIndex index of the log entry that ended the hold
+ * @param settled true if the hold was settled, false if it was released
+ * @param logIndex the index of the Raft log entry that ended the hold
  */
 @JsonFormat(shape = JsonFormat.Shape.ARRAY)
 public record EndedHold(UUID holdId, boolean settled, long logIndex) {}

@@ -9,7 +9,14 @@ import toystore.db.storage.Database;
 import toystore.db.storage.Sql;
 import toystore.replica.RecordTable;
 
-/** The SQL of the holds that were settled or released. */
+/**
+ * The SQL for the table of ended holds. A hold ends when it is settled (sold or reserved) or
+ * released.
+ *
+ * <p>An <em>install</em> is the transfer of another replica's state to a replica that has fallen
+ * too far behind. It writes to this table page by page, ahead of the applied entries of the Raft
+ * log.
+ */
 public final class EndedHoldTable {
   private static final RecordTable<EndedHold> TABLE =
       new RecordTable<>("ended_holds", EndedHold.class);
@@ -60,8 +67,8 @@ public final class EndedHoldTable {
   }
 
   /**
-   * Deletes the rows of holds that were ended by entries after an index. An interrupted install can
-   * leave such rows.
+   * Deletes the rows of holds that were ended by entries after a log index. An interrupted install
+   * can leave such rows.
    */
   static int deleteAfter(Connection transaction, long logIndex) throws SQLException {
     return Sql.update(transaction, "DELETE FROM ended_holds WHERE log_index > ?", logIndex);

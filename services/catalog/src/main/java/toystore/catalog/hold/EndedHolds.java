@@ -10,10 +10,10 @@ import toystore.db.storage.Database;
 import toystore.replica.NewIdFilter;
 
 /**
- * The holds that were settled or released. H2 contains nearly all of these holds, and memory
- * contains the others. For most holds that have not ended, a filter makes a query to H2
- * unnecessary. The lock of {@code CatalogState} guards this object, except for {@link #persisted}
- * and {@link #find}.
+ * The holds that have ended, because they were settled (sold or reserved) or released. H2 contains
+ * nearly all of these holds, and memory contains those that are not written yet. For most holds
+ * that have not ended, a filter of ids makes a query to H2 unnecessary. The lock of {@code
+ * CatalogState} guards this object, except for {@link #persisted} and {@link #find}.
  */
 public final class EndedHolds {
   /**
@@ -29,7 +29,10 @@ public final class EndedHolds {
 
   private final NewIdFilter ids;
 
-  /** Deletes the rows that an unfinished install left in the file, and loads the latest ids. */
+  /**
+   * Deletes the rows that an unfinished state transfer from another replica left in the H2 file,
+   * and loads the latest ids into the filter.
+   */
   public EndedHolds(Database database, LogPosition applied) {
     this.database = database;
     database.write(transaction -> EndedHoldTable.deleteAfter(transaction, applied.index())).join();
@@ -45,7 +48,8 @@ public final class EndedHolds {
       return false;
     }
     return database.readForLog(connection -> {
-      // An install in progress might have written holds that were ended by later entries.
+      // A running state transfer from another replica might have written holds that were ended by
+      // later entries.
       EndedHold hold = EndedHoldTable.find(connection, holdId);
       return hold != null && hold.logIndex() < logIndex;
     });

@@ -6,11 +6,13 @@ import org.jspecify.annotations.Nullable;
 import toystore.internal.stored.catalog.Hold;
 
 /**
- * A hold that is neither settled nor released.
+ * An open hold: its units are set aside, and are neither sold, reserved nor released yet.
  *
+ * @param name the name of the product or pool
  * @param version the version that the product got when the hold was made
- * @param heldAtMs the log's time when the hold was made, in milliseconds since 1970
- * @param orderId the order that the hold was made for; null if an older version created the hold
+ * @param heldAtMs the time of the Raft log's clock when the hold was made, in milliseconds since
+ *     1970
+ * @param orderId the order that the hold was made for; null if an older release created the hold
  */
 @JsonFormat(shape = JsonFormat.Shape.ARRAY)
 public record HoldRow(

@@ -11,13 +11,15 @@ import toystore.internal.stored.order.OrdersSince;
 import toystore.protocol.api.RestockPolicy;
 
 /**
- * The decisions of the catalog, described in docs/internals/design/purchase.md. They use neither
- * storage nor network, so that a test can explore every sequence of messages with the production
- * code.
+ * The rules by which the catalog makes and ends the holds of purchases
+ * (docs/internals/design/purchase.md). A hold is <em>open</em> until it is <em>settled</em> (sold)
+ * or <em>released</em> (on hand again). The rules use neither storage nor network, so that a test
+ * can explore every sequence of messages with the production code.
  *
- * <p>After {@code catalog.retention}, the catalog deletes ended holds, and the order log deletes
- * tombstones. This makes no hold usable again. The order log voids a purchase whose hold was
- * requested before that time, and the catalog treats an unknown hold of that age as ended.
+ * <p>After {@code catalog.retention}, the catalog deletes ended holds. The order log then deletes
+ * its tombstones, which record that no order may use a hold. These deletions make no hold usable
+ * again. The order log rejects a purchase whose hold is older than the retention, and the catalog
+ * treats an unknown hold of that age as ended.
  *
  * <p>A hold keeps its price, and stays open if its product is retired. An automatic restock skips
  * products with open holds or reservations, because their units may return.
@@ -40,7 +42,10 @@ public final class HoldRules {
     /** The prune horizon: ended holds that were requested before this time have been deleted. */
     long prunedBeforeMs();
 
-    /** Whether every replica knows checkouts. */
+    /**
+     * Returns whether every replica runs a release that supports checkouts. Only then may the rules
+     * store values that older releases do not know, such as a shortfall.
+     */
     default boolean upgraded() {
       return false;
     }
@@ -72,7 +77,10 @@ public final class HoldRules {
     return new Hold.Granted(made.unitPriceCents(), made.version());
   }
 
-  /** Why a hold that is not open cannot be made, or null if it can. Changes nothing. */
+  /**
+   * Returns the reason why a new hold cannot be made, or null if it can be made. The hold must not
+   * be open already. Changes nothing.
+   */
   public static Hold.@Nullable Answer refusal(Inventory inventory, Hold wanted) {
     // A hold from before the prune horizon may have ended and been deleted. If it were granted
     // again, its stock would be counted twice.
@@ -94,7 +102,7 @@ public final class HoldRules {
         : null;
   }
 
-  /** Makes a new hold, for which the product has enough stock. */
+  /** Makes a new hold. The caller must have checked that the product has enough stock. */
   static HoldRow open(Inventory inventory, ProductRow product, Hold wanted, long timeMs) {
     ProductRow held = product.hold(wanted.quantity());
     inventory.put(held, true);
@@ -126,10 +134,10 @@ public final class HoldRules {
   }
 
   /**
-   * Ensures that the pieces of an order count as sold. If the files of the catalog were replaced by
-   * an older copy, they might not contain the hold of the order. Then the pieces are taken from the
-   * stock on hand, and missing pieces are a shortfall. A repeated call for the same hold has no
-   * effect.
+   * Ensures that the units of an order count as sold. If the files of the catalog were replaced by
+   * an older copy, they might not contain the hold of the order. Then the units are taken from the
+   * stock on hand. If too few are on hand, the missing units are recorded as the product's
+   * shortfall. A repeated call for the same hold has no effect.
    *
    * @return whether the catalog had never made the hold
    */
@@ -148,7 +156,10 @@ public final class HoldRules {
   }
 
   /**
-   * A catalog with older files may lack a product that was sold. It must not invent stock of it.
+   * Returns the product with this name, or a new row without stock if the catalog does not have it.
+   * A catalog whose files were replaced by an older copy may lack a product that was sold. The
+   * catalog must not invent stock for this product, so the new row does not refill once all
+   * replicas are upgraded.
    */
   static ProductRow productOrNew(Inventory inventory, String name, long priceCents) {
     ProductRow product = inventory.product(name);
@@ -158,7 +169,10 @@ public final class HoldRules {
             .withRules(inventory.upgraded() ? RestockPolicy.NEVER : null, null);
   }
 
-  /** Whether the hold has ended, as far as the catalog remembers. */
+  /**
+   * Returns whether the hold has ended. A hold that was requested before the prune horizon always
+   * counts as ended, because its row may have been deleted.
+   */
   public static boolean hasEnded(Inventory inventory, UUID holdId) {
     return Uuids.createdBefore(holdId, inventory.prunedBeforeMs()) || inventory.hasEnded(holdId);
   }

@@ -21,19 +21,26 @@ import toystore.internal.stored.checkout.ByteBudget;
 import toystore.protocol.api.PoolUse;
 
 /**
- * Indexes the pools and the products that have ever used one. It also numbers their changes for
- * {@link PoolChanges}. Only this process knows the numbers, so they have an epoch.
+ * Indexes the <em>shared rows</em>, which are the pools and the products that have ever used a
+ * pool.
+ *
+ * <p>The index also numbers the changes of these rows, so that the order leader can ask for the
+ * changes after a number ({@link PoolChanges}). The numbers exist only in the memory of this
+ * process. So each page carries an <em>epoch</em>, a random id of this numbering, and a reader with
+ * another epoch starts again from the first row.
  */
 public final class PoolIndex {
   private final NavigableMap<Integer, ProductRow> pools = new TreeMap<>();
 
-  /** For each pool, the names of the products on sale that use it, by their places in listings. */
+  /**
+   * For each pool, the names of the products that use it and are not retired, by listing position.
+   */
   private final Map<String, NavigableMap<Integer, String>> users = new HashMap<>();
 
-  /** Likewise for the shares of each evening, also the retired ones. */
+  /** For each evening, the names of its shares by listing position, including retired shares. */
   private final Map<String, NavigableMap<Integer, String>> shares = new HashMap<>();
 
-  /** Each row under the number of its last change. */
+  /** The shared rows, each keyed by the number of its last change. */
   private final NavigableMap<Long, ProductRow> byChange = new TreeMap<>();
 
   private final Map<String, Long> lastChange = new HashMap<>();
@@ -58,7 +65,10 @@ public final class PoolIndex {
     }
   }
 
-  /** Lists a row under other pools than before. */
+  /**
+   * Updates an index: removes the row from the entries of the pools in {@code from}, and adds it to
+   * the entries of the pools in {@code to}.
+   */
   private static void move(
       Map<String, NavigableMap<Integer, String>> index,
       ProductRow row,
@@ -81,12 +91,15 @@ public final class PoolIndex {
     return uses.stream().map(PoolUse::name);
   }
 
-  /** The names of an evening's shares in listing order, also those of the retired ones. */
+  /** Returns the names of an evening's shares in listing order, including retired shares. */
   public Stream<String> shares(String evening) {
     return shares.getOrDefault(evening, Collections.emptyNavigableMap()).values().stream();
   }
 
-  /** The names of the products on sale that use a pool, after a place in listing order. */
+  /**
+   * Returns the names of the products that use a pool and are not retired, in listing order,
+   * beginning after the given listing position.
+   */
   public Stream<String> usersAfter(String pool, int place) {
     return users
         .getOrDefault(pool, Collections.emptyNavigableMap())
@@ -99,7 +112,10 @@ public final class PoolIndex {
     return pools.size();
   }
 
-  /** The pools after a place in listing order that are not retired, at most {@code limit}. */
+  /**
+   * Returns at most {@code limit} pools that are not retired, in listing order, beginning after the
+   * given listing position.
+   */
   public List<ProductRow> poolsAfter(int place, int limit) {
     return pools.tailMap(place, false).values().stream()
         .filter(pool -> !pool.retired())
@@ -108,9 +124,11 @@ public final class PoolIndex {
   }
 
   /**
-   * The next page for a copy of these rows.
+   * Returns the next page of changed rows for a reader that keeps a copy of the shared rows.
    *
-   * @param epochs gives these numbers their epoch with the first page
+   * @param epochs creates the epoch; it is called only for the first page that this index returns
+   * @param all looks up any row by name, for the rows that the reader asks for and that are not
+   *     shared
    */
   public PoolChanges.Page page(
       PoolChanges.Since since, Supplier<UUID> epochs, Function<String, @Nullable ProductRow> all) {

@@ -15,16 +15,20 @@ import toystore.internal.stored.catalog.SaleTimes;
 import toystore.protocol.api.Pool;
 import toystore.replica.LeadershipListener;
 
-/** The lengths of the queues, as the order leader has last told them. Thread-safe. */
+/**
+ * The number of checkouts that wait in the queue of each pool, as the order leader last reported
+ * it. Thread-safe.
+ */
 public final class QueueLengths implements LeadershipListener {
   private final Duration patience;
   private volatile CountDownLatch told = new CountDownLatch(1);
   private volatile Map<String, Integer> lengths = Map.of();
 
   /**
-   * Begins without lengths.
+   * Creates an instance that has received no report yet.
    *
-   * @param patience how long a reader waits for the first lengths of a leadership
+   * @param patience how long {@link #views} waits for the first report after this catalog has
+   *     become leader
    */
   public QueueLengths(Duration patience) {
     this.patience = patience;
@@ -35,7 +39,7 @@ public final class QueueLengths implements LeadershipListener {
     told = new CountDownLatch(1);
   }
 
-  /** Replaces all lengths. Nobody waits in a queue that is not named. */
+  /** Replaces all lengths with those of a new report. A queue that the report omits is empty. */
   public void tell(List<PoolChanges.Length> all) {
     lengths =
         all.stream()
@@ -45,7 +49,7 @@ public final class QueueLengths implements LeadershipListener {
     told.countDown();
   }
 
-  /** The pools as clients see them. */
+  /** Returns the pools as clients see them, each with the length of its queue. */
   public List<Pool> views(List<ProductRow> pools) throws InterruptedException {
     if (pools.stream().anyMatch(pool -> pool.saleSetup().queue())) {
       var _ = told.await(patience.toMillis(), TimeUnit.MILLISECONDS);

@@ -26,8 +26,9 @@ import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.RestockPolicy;
 
 /**
- * The rules for requested changes of pools, of their use, and of sale times. One object serves one
- * request.
+ * Applies and validates the changes of sale setups in one request. A <em>sale setup</em> is the
+ * part of a product or pool that has its pools, sale times, queue and description. Each request
+ * gets its own instance.
  */
 public final class SetupRules {
   /** The products and pools before the request. */
@@ -43,29 +44,41 @@ public final class SetupRules {
   private final Map<String, ProductRow> changed;
 
   /**
-   * Creates the rules.
+   * Creates the rules for one request.
    *
-   * @param changed the rows that the request has changed so far, which the table does not have yet
+   * @param changed the rows that the request has changed so far, by name. {@code products} still
+   *     has their old state
    */
   public SetupRules(Rows products, Map<String, ProductRow> changed) {
     this.products = products;
     this.changed = changed;
   }
 
-  /** A row as the request has left it so far. */
+  /**
+   * Returns the row with this name, including the changes that the request has made so far, or null
+   * if there is no such row.
+   */
   public @Nullable ProductRow row(String name) {
     ProductRow row = changed.get(name);
     return row == null ? products.get(name) : row;
   }
 
-  /** Gives a row the setup that a change sets, at a time of the leader's wall clock. */
+  /**
+   * Returns the row with the change applied to its sale setup.
+   *
+   * @param wallMs the time of the leader's wall clock, which decides whether a new sale time has
+   *     already passed
+   */
   public ProductRow apply(ProductRow row, SetupChange change, long wallMs) {
     ProductRow timed = row.withSetup(Setups.changed(row.saleSetup(), change, wallMs));
     List<PoolUse> uses = change.uses();
     return uses == null ? timed : EffectiveProduct.withUses(timed, uses, this::row);
   }
 
-  /** Why a change has a field that does not fit a pool, or a product, or null. */
+  /**
+   * Returns a problem if a change gives a pool a field that only products have, gives a product a
+   * field that only pools have, or has an invalid list of pools. Otherwise returns null.
+   */
   public static @Nullable ApiProblem misfit(boolean pool, ProductChanges.Change change) {
     SetupChange setup = requireNonNullElse(change.terms(), SetupChange.NONE);
     String misplaced =
@@ -102,7 +115,10 @@ public final class SetupRules {
         : null;
   }
 
-  /** Why a row must not be as a change has left it, or null. */
+  /**
+   * Validates a row after a change was applied to it. Returns the first problem, or null if the row
+   * is valid.
+   */
   public @Nullable ApiProblem problem(ProductRow row, ProductChanges.Change change) {
     SaleSetup setup = row.saleSetup();
     SetupChange given = requireNonNullElse(change.terms(), SetupChange.NONE);
@@ -133,14 +149,18 @@ public final class SetupRules {
         : null;
   }
 
-  /** The risks that the whole request brings. */
+  /**
+   * Returns the risks, such as overselling a pool, that the whole request introduces. Risks that
+   * existed before the request are left out.
+   */
   public List<SetupRisks.Risk> newRisks() {
     return risks().since(new SetupRules(products, Map.of()).risks(), changed.keySet());
   }
 
-  /** Judges the rows as the request has left them so far. */
+  /** Returns a risk check over all rows, including the changes that the request has made so far. */
   private SetupRisks risks() {
-    // A request can concern as many pools as it has changes, so none of them scans all changes.
+    // Group the changed rows by pool once. A request can affect as many pools as it has changes, so
+    // a scan of all changes for each pool would take quadratic time.
     Map<String, List<String>> changedByPool = new HashMap<>();
     for (ProductRow row : changed.values()) {
       SaleSetup setup = row.saleSetup();
@@ -157,8 +177,9 @@ public final class SetupRules {
   }
 
   /**
-   * The only risk for which the catalog looks in an entry from before feature level 8; see {@link
-   * UsesChange#risk}. A retired pool sells nothing, so a product may leave it.
+   * Returns a description of how a change of a product's pools could oversell a pool, or null if it
+   * cannot ({@link UsesChange#risk}). This is the only risk that the catalog checks in a Raft log
+   * entry from before feature level 8. A retired pool sells nothing, so a product may leave it.
    */
   public @Nullable String risk(ProductRow before, ProductRow after) {
     List<PoolUse> from =
@@ -206,7 +227,10 @@ public final class SetupRules {
                 + "'; a product can use only one pool with a queue");
   }
 
-  /** The products on sale that use a pool, in the same order on all replicas. */
+  /**
+   * Returns the products that use a pool and are not retired. All replicas get them in the same
+   * order.
+   */
   public Stream<ProductRow> users(String pool) {
     return users(pool, changed.keySet());
   }
@@ -221,7 +245,10 @@ public final class SetupRules {
         .filter(row -> evening.equals(row.saleSetup().described().partOf()));
   }
 
-  /** The rows that an index names, and the changed ones that it may lack, each once. */
+  /**
+   * Returns the current rows for the names from an index and for the names that the request has
+   * changed, without duplicates. The index does not reflect the request's changes yet.
+   */
   private Stream<ProductRow> rows(Stream<String> indexed, Collection<String> changedNames) {
     return Stream.concat(indexed, changedNames.stream())
         .distinct()

@@ -15,7 +15,10 @@ import toystore.internal.http.ApiException;
 import toystore.node.http.EveningFilter;
 import toystore.protocol.api.PoolUse;
 
-/** Selects pools and products by their evenings, so that no page has to read a whole season. */
+/**
+ * Selects and sorts pools and products by the start times of their evenings, so that a web page can
+ * show a range of dates without loading a whole season.
+ */
 public final class DatedRows {
   private static final Comparator<ProductRow> EARLIEST_FIRST =
       Comparator.<ProductRow>comparingLong(row -> requireNonNull(startOf(row)))
@@ -27,7 +30,10 @@ public final class DatedRows {
   private final EveningFilter dates;
   private final List<ProductRow> evenings;
 
-  /** The beginnings of the selected evenings, by their names and those of their shares. */
+  /**
+   * Maps the name of each selected evening, and the name of each of its shares, to the evening's
+   * start time in milliseconds since 1970.
+   */
   private final Map<String, Long> starts = new HashMap<>();
 
   public DatedRows(EveningFilter dates, RowFilter.Rows pools) {
@@ -51,7 +57,10 @@ public final class DatedRows {
     return pool.saleSetup().described().startsAtMs();
   }
 
-  /** The beginnings as the pages write them, such as "Thu 24 Dec 2026, 19:30". */
+  /**
+   * Returns the start times by pool name, formatted as the web pages show them, such as "Thu 24 Dec
+   * 2026, 19:30".
+   */
   Map<String, String> beginnings(ZoneId zone) {
     Map<String, String> texts = new HashMap<>();
     starts.forEach(
@@ -70,7 +79,12 @@ public final class DatedRows {
     return dates.hasTimes();
   }
 
-  /** The evenings after one, by their beginnings. A list without a first time goes backwards. */
+  /**
+   * Returns a page of the selected evenings, sorted by start time. The earliest evening comes first
+   * if the date filter has a lower bound; otherwise the latest comes first.
+   *
+   * @param after the last evening of the previous page, or null for the first page
+   */
   List<ProductRow> evenings(RowFilter filter, @Nullable ProductRow after, int limit) {
     if (after != null && startOf(after) == null) {
       throw ApiException.badRequest("after must name an evening; begin again without it");
@@ -86,7 +100,10 @@ public final class DatedRows {
   }
 
   /**
-   * The products after the one at a place, or after -1 for none, in the order of their evenings.
+   * Returns a page of the given products, sorted by the start times of their evenings.
+   *
+   * @param after the listing position of the last product of the previous page, or -1 for the first
+   *     page
    */
   List<ProductRow> tickets(List<ProductRow> selected, int after, int limit) {
     List<ProductRow> sorted =
@@ -99,7 +116,10 @@ public final class DatedRows {
     return sorted.stream().skip(last + 1L).limit(limit).toList();
   }
 
-  /** A pass stands with the first of its evenings in the list. */
+  /**
+   * Returns the sort key of a product. A product with several evenings, such as a festival pass, is
+   * sorted by the selected evening that comes first in the sort order.
+   */
   private long rankOf(ProductRow product) {
     long rank = Long.MAX_VALUE;
     for (PoolUse use : product.saleSetup().uses()) {

@@ -18,16 +18,24 @@ import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.api.SaleState;
 
 /**
- * A product together with its pools, at one moment.
+ * A snapshot of a product that combines its own row with the rows of the pools that it uses.
  *
- * @param quantity the least of the own stock and of what the pools allow
- * @param version the own version, the offset, and the versions of the pools, added up. So it grows
- *     with each change of a pool, although no row of a product is written
+ * @param own the product's own row
+ * @param quantity the units that can be bought: the minimum of the product's own units on hand and
+ *     the units for which each pool has stock
+ * @param version the sum of the own row's version, the versions of the pools, and the version
+ *     offset in the sale setup. So the version grows with each change of a pool, although the
+ *     product's row is not written. The offset keeps the sum from jumping when the product gets
+ *     other pools
  * @param unsold the quantity if all holds and reservations were released
  */
 public record EffectiveProduct(
     ProductRow own, long quantity, long version, SaleState state, long unsold, boolean calledOff) {
-  /** Looks up the pools of a product. Only a catalog with older files can lack one. */
+  /**
+   * Looks up the pools of a product, and combines them with its row. A missing or retired pool
+   * closes the product's sale. A pool can be missing only if the catalog's files were replaced by
+   * an older copy.
+   */
   public static EffectiveProduct of(ProductRow own, Function<String, @Nullable ProductRow> rows) {
     SaleSetup setup = own.saleSetup();
     long quantity = own.onHand();
@@ -51,7 +59,10 @@ public record EffectiveProduct(
     return new EffectiveProduct(own, quantity, version, state, unsold, calledOff);
   }
 
-  /** Gives a product other pools. Its effective version stays as it is. */
+  /**
+   * Returns the product's row with other pools. The version offset is adjusted so that the combined
+   * version stays the same.
+   */
   public static ProductRow withUses(
       ProductRow own, List<PoolUse> uses, Function<String, @Nullable ProductRow> rows) {
     if (uses.isEmpty() && !own.shared()) {
@@ -61,7 +72,10 @@ public record EffectiveProduct(
         own.withSetup(Setups.withUses(own.saleSetup(), uses, 0)), of(own, rows).version, rows);
   }
 
-  /** Sets the offset of a product that has ever used a pool, so that it has this version. */
+  /**
+   * Returns the row with a version offset that makes the combined version equal to {@code version}.
+   * A row that has never used a pool has no offset, and is returned unchanged.
+   */
   public static ProductRow withVersion(
       ProductRow own, long version, Function<String, @Nullable ProductRow> rows) {
     SaleSetup setup = own.saleSetup();
@@ -79,7 +93,7 @@ public record EffectiveProduct(
         own.retired());
   }
 
-  /** The state after a change that a person requested. */
+  /** Returns this product in the form in which the answer to an edit reports it. */
   public ChangedProduct changed() {
     boolean pooled = own.shared() && !own.pool();
     return new ChangedProduct(
@@ -94,10 +108,11 @@ public record EffectiveProduct(
   }
 
   /**
-   * The full view.
+   * Returns the full view of this product, with all fields of the API.
    *
-   * @param published the state that readers see if they do not see this one, otherwise null
-   * @param storeRefills whether the store restocks at all
+   * @param published the price, quantity and version that readers currently see, which can lag
+   *     behind this snapshot; null if readers see the values of this snapshot
+   * @param storeRefills whether automatic restocking is turned on in the store's settings
    */
   public Product full(ShortProduct.@Nullable Versioned published, boolean storeRefills) {
     ShortProduct.Versioned shown = published == null ? product() : published;

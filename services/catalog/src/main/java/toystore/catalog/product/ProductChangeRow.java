@@ -4,9 +4,9 @@ import java.util.UUID;
 import toystore.internal.stored.catalog.ProductChanges;
 
 /**
- * A row in the record of all changes of products.
+ * One change in the products' change history.
  *
- * @param logIndex the index of the log entry that made the change
+ * @param logIndex the index of the Raft log entry that made the change
  * @param changeId the id of the request, which can contain several changes
  */
 public record ProductChangeRow(long logIndex, UUID changeId, ProductChanges.Recorded recorded) {}

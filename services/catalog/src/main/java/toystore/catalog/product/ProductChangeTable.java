@@ -11,13 +11,17 @@ import toystore.internal.stored.catalog.ProductChanges;
 import toystore.protocol.api.Coded;
 import toystore.replica.RecordTable;
 
-/** The SQL of the record of all changes of products. */
+/**
+ * The SQL for the products' change history. The table {@code product_changes} has all changes,
+ * numbered in sequence. The table {@code requested_changes} lists the numbers of the
+ * <em>requested</em> changes, which are all changes except automatic restocks.
+ */
 public final class ProductChangeTable {
   private static final RecordTable<ProductChangeRow> TABLE =
       new RecordTable<>("product_changes", ProductChangeRow.class)
           .withColumns(Map.of("user", "user_name", "limit", "customer_limit"));
 
-  /** The number of a change that is no automatic restock. */
+  /** A row of {@code requested_changes}. */
   private record Requested(long number) {}
 
   private static final RecordTable<Requested> REQUESTED =
@@ -25,7 +29,10 @@ public final class ProductChangeTable {
 
   private ProductChangeTable() {}
 
-  /** Writes rows. The table might already contain some of them, from an interrupted install. */
+  /**
+   * Writes rows. The table might already contain some of them, from an interrupted state transfer
+   * from another replica.
+   */
   public static void write(Connection transaction, List<ProductChangeRow> rows)
       throws SQLException {
     TABLE.merge(transaction, rows);
@@ -38,7 +45,8 @@ public final class ProductChangeTable {
   }
 
   /**
-   * Deletes the changes by entries after an index. An interrupted install can leave such rows.
+   * Deletes the changes that Raft log entries after an index have made. An interrupted state
+   * transfer from another replica can leave such rows.
    *
    * @return the number of the last remaining change, or -1
    */
@@ -70,10 +78,10 @@ public final class ProductChangeTable {
   }
 
   /**
-   * The number of the first change that one of the latest requests has made, or 0 if there is no
+   * Returns the lowest change number among the latest requests, or 0 if there is no requested
    * change.
    *
-   * @param requests how many requests are considered
+   * @param requests how many of the latest requests are considered
    */
   public static long firstOfLatestRequests(Connection connection, int requests)
       throws SQLException {
@@ -92,7 +100,10 @@ public final class ProductChangeTable {
     return TABLE.select(connection, "WHERE change_id = ? ORDER BY change_id, number", id);
   }
 
-  /** The first changes after a number that people have requested. */
+  /**
+   * Returns the first {@code limit} requested changes whose numbers are higher than {@code after},
+   * sorted by number.
+   */
   public static List<ProductChangeRow> requestedAfter(Connection connection, long after, int limit)
       throws SQLException {
     return TABLE.select(
@@ -103,7 +114,10 @@ public final class ProductChangeTable {
         limit);
   }
 
-  /** The names in the requested changes that have this value in a column. */
+  /**
+   * Returns the distinct names of the products that have a requested change with this value in this
+   * column of {@code product_changes}.
+   */
   public static List<String> names(Connection connection, String column, Coded value)
       throws SQLException {
     return Sql.list(

@@ -13,16 +13,21 @@ import toystore.protocol.api.RestockPolicy;
 
 /**
  * A product or a pool, and its own stock. The constructor enforces {@code stocked = onHand + held +
- * reserved + sold} and that no quantity is negative. The added fields are null while they have
- * their defaults, so that replicas of different versions have equal rows during an upgrade.
+ * reserved + sold} and that no quantity is negative. The {@code @Added} fields, which older
+ * releases lack, are null while they have their default values, so that replicas of different
+ * releases have equal rows during an upgrade.
  *
- * @param position the place of the product in listings. A retired product is in no listing, and has
- *     the position {@code -1 - place}, so that it can return to its place
+ * @param position the position of the product in listings. A retired product is in no listing. It
+ *     stores {@code -1 - p} for its former position {@code p}, so that it gets this position back
+ *     if it is added again
  * @param stocked the total number of units that were ever stocked, with all corrections
  * @param version increases by one with each change that clients can see
- * @param shortfall the stocked units that a catalog with older files had to assume, because buyers
- *     have them. Units that come back pay this debt before any is on hand again
- * @param terms null for a plain product
+ * @param shortfall the units that buyers have beyond the stock that the catalog knew. This can
+ *     happen after the catalog's files were replaced by an older copy. The units are included in
+ *     {@code stocked}. Returned or added units first reduce the shortfall, before any unit is on
+ *     hand again
+ * @param terms the sale setup, which has the pools, sale times and description; null for a product
+ *     that has none of these
  */
 public record ProductRow(
     String name,
@@ -67,7 +72,10 @@ public record ProductRow(
     terms = SaleSetup.NONE.equals(terms) ? null : terms;
   }
 
-  /** A new product as old log entries mean it: it refills itself, and has no limit. */
+  /**
+   * Returns a new product with the defaults that old Raft log entries rely on: it refills
+   * automatically, and has no limit for each customer.
+   */
   public static ProductRow added(String name, int position, long priceCents, long quantity) {
     return unknown(name, position, priceCents).restockTo(quantity);
   }
@@ -95,7 +103,10 @@ public record ProductRow(
     return terms != null && (terms.pool() || terms.versionOffset() != null);
   }
 
-  /** Whether pools or sale times have a say in a purchase of this product. */
+  /**
+   * Returns whether this product uses pools or has sale times. Only the rules for baskets check
+   * these, so a purchase of such a product must be held as a basket.
+   */
   public boolean needsBasket() {
     return terms != null
         && (!terms.uses().isEmpty() || terms.opensAtMs() != null || terms.closesAtMs() != null);
@@ -129,9 +140,10 @@ public record ProductRow(
   }
 
   /**
-   * Moves units as a record of the journal says. If the order replicas got older files, the product
-   * may have fewer units than the record names. The catalog then moves those that it has, and
-   * {@code toyctl verify} reports the difference.
+   * Moves units between the states held, reserved, sold and on hand, as a record of the journal
+   * requires. If the files of the order replicas were replaced by an older copy, the product may
+   * have fewer units in the source state than the record moves. The catalog then moves only the
+   * units that it has, and {@code toyctl verify} reports the difference.
    */
   public ProductRow move(StockMove.Way way, int quantity) {
     long moved =
@@ -141,7 +153,10 @@ public record ProductRow(
     return way.taken() < 0 ? after.restock(moved) : after;
   }
 
-  /** Sets the units on hand. They are known now, so a shortfall ends. */
+  /**
+   * Sets the number of units on hand. This also clears the shortfall, because the new number is
+   * taken as the true stock.
+   */
   public ProductRow restockTo(long wanted) {
     return plus(wanted - onHand, 0, 0, 0).changed(version + 1, null);
   }
@@ -152,7 +167,10 @@ public record ProductRow(
     return position < 0;
   }
 
-  /** The place in listings that the product has, or had before it was retired. */
+  /**
+   * Returns the position in listings that the product has, or had before it was retired. Unlike
+   * {@code position}, it is never negative.
+   */
   public int place() {
     return retired() ? -1 - position : position;
   }
@@ -188,12 +206,18 @@ public record ProductRow(
     return changed(version + 1, shortfall);
   }
 
-  /** Sets the rules that are not null. */
+  /**
+   * Returns this row with a new restock policy and a new limit for each customer. A null argument
+   * keeps the current value.
+   */
   public ProductRow withRules(@Nullable RestockPolicy policy, @Nullable Long limit) {
     return under(policy == null ? restock : policy, limit == null ? customerLimit : limit, terms);
   }
 
-  /** Sets the setup, and keeps the version. Nothing in a pool refills itself. */
+  /**
+   * Returns this row with a new sale setup and the same version. A pool, or a product that uses a
+   * pool, never refills automatically, so its refills are turned off.
+   */
   public ProductRow withSetup(SaleSetup next) {
     boolean inPool = next.pool() || !next.uses().isEmpty();
     return under(inPool ? RestockPolicy.NEVER : restock, customerLimit, next);
@@ -226,19 +250,22 @@ public record ProductRow(
   }
 
   /**
-   * Like {@link #unknown}, for a pool. Its times and its queue are unknown too, so it is closed.
+   * Returns a pool without stock, for a pool that the journal refers to but the catalog does not
+   * have. The pool is closed, because the catalog does not know its sale times and its queue
+   * either.
    */
   public static ProductRow unknownPool(String name, int position) {
     return unknown(name, position, 0).withSetup(Setups.UNKNOWN_POOL);
   }
 
   /**
-   * Holds pieces that a buyer already has. If too few pieces are on hand, the missing pieces are
-   * added to the stocked pieces.
+   * Holds units that a buyer already has, but for which this catalog has no hold. If too few units
+   * are on hand, the missing units are added to {@code stocked}.
    *
    * @param soldVersion the product version in the order; clients may have seen it, so the returned
    *     row has a greater version
-   * @param asShortfall whether the missing pieces are recorded, which older replicas do not do
+   * @param asShortfall whether the missing units are also added to the shortfall, which replicas of
+   *     older releases do not do
    */
   public ProductRow holdLate(int quantity, long soldVersion, boolean asShortfall) {
     long taken = Math.min(onHand, quantity);
@@ -287,7 +314,10 @@ public record ProductRow(
     return at(name, position, priceCents, newVersion, newShortfall);
   }
 
-  /** What clients see of a product that has never used a pool; see {@link EffectiveProduct}. */
+  /**
+   * Returns the name, price, quantity and version that clients see. This is correct only for a
+   * product that has never used a pool; for other products, use {@link EffectiveProduct}.
+   */
   public ShortProduct.Versioned product() {
     return new ShortProduct.Versioned(
         new ShortProduct(name, new Price(priceCents), onHand), version, retired());

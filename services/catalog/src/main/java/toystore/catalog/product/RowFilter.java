@@ -20,14 +20,15 @@ import toystore.node.http.EveningFilter;
 import toystore.protocol.api.PoolUse;
 
 /**
- * Selects the products or pools of a list.
+ * Selects the products or pools that a listing request asks for.
  *
- * @param words what the name, the title, the group and the beginnings must contain together, in the
- *     form of {@link #plain}
- * @param beginnings when each evening and each of its shares begins, as the pages write it
+ * @param words the search words, normalized by {@link #plain}. Each word must occur in the row's
+ *     name, its title, its group (the show), or the start time of one of its evenings
+ * @param beginnings the start time of each evening and each share by pool name, formatted as the
+ *     web pages show it
  * @param pool the pool that a product must use, or null
- * @param group the group that a row must have, or null
- * @param dated the selection by evenings, or null
+ * @param group the show that a row must belong to, or null
+ * @param dated the filter by the dates of evenings, or null
  */
 public record RowFilter(
     List<String> words,
@@ -38,19 +39,25 @@ public record RowFilter(
     implements Predicate<ProductRow> {
   public static final RowFilter ALL = new RowFilter(List.of(), Map.of(), null, null, null);
 
-  /** A search holds the lock of the state only for so many rows at a time. */
+  /**
+   * The number of rows that a search reads at once. Each read holds the lock of the catalog's
+   * state, so this number limits how long a search blocks other work.
+   */
   private static final int ROWS_PER_READ = 1_000;
 
   private static final Pattern ACCENTS = Pattern.compile("\\p{M}+");
   private static final Pattern SIGN = Pattern.compile("[^ -~]");
 
-  /** A day with its month is one word, as in search.js. */
+  /**
+   * Matches one search word. A day followed by a month, such as "24 dec", is a single word. The web
+   * pages split a search in the same way, in search.js.
+   */
   private static final Pattern WORD =
       Pattern.compile(" \\d\\d? (?:jan|feb|mar|apr|may|jun|jul|aug|sept?|oct|nov|dec)\\b|\\S+");
 
   /**
-   * Letters and signs that Unicode does not split into a plain letter and an accent. The pages have
-   * the same table in search.js.
+   * The replacements for letters and signs that Unicode normalization does not split into a plain
+   * letter and an accent. The web pages have the same table in search.js.
    */
   private static final Map<String, String> PLAIN =
       Map.ofEntries(
@@ -96,7 +103,7 @@ public record RowFilter(
         dated);
   }
 
-  /** A text without letter case and accents. */
+  /** Normalizes a text for searching: folds the letter case and removes accents. */
   private static String plain(String text) {
     for (int i = 0; i < text.length(); i++) {
       if (text.charAt(i) > '~') {
@@ -129,13 +136,19 @@ public record RowFilter(
     return text.toString();
   }
 
-  /** Reads the rows after a place in listing order. */
+  /** Reads rows in listing order, beginning after a listing position. */
   @FunctionalInterface
   public interface Rows {
     List<ProductRow> after(int place, int limit);
   }
 
-  /** The selected products after a place. Fewer than {@code limit} only if no more follow. */
+  /**
+   * Returns the next page of selected products. The page has fewer than {@code limit} products only
+   * if it is the last page.
+   *
+   * @param after the listing position of the last product of the previous page, or -1 for the first
+   *     page
+   */
   public List<ProductRow> page(Rows rows, int after, int limit) {
     Predicate<ProductRow> selected = and(row -> !row.pool());
     return dated != null && dated.sortsByTime()
@@ -155,14 +168,19 @@ public record RowFilter(
       if (page.size() == limit || read.size() < ROWS_PER_READ) {
         break;
       }
-      // Nothing preempts a virtual thread, and purchases may wait for its core.
+      // Virtual threads are not preempted, so a long search must yield. Purchases may be waiting
+      // for its carrier thread.
       Thread.yield();
       read = rows.after(read.getLast().place(), ROWS_PER_READ);
     }
     return page;
   }
 
-  /** The selected pools after one, or from the first on. */
+  /**
+   * Returns the next page of selected pools.
+   *
+   * @param after the last pool of the previous page, or null for the first page
+   */
   public List<ProductRow> pools(Rows pools, @Nullable ProductRow after, int limit) {
     return dated != null && dated.sortsByTime()
         ? dated.evenings(this, after, limit)

@@ -17,8 +17,9 @@ import toystore.internal.stored.catalog.SetupChange;
 import toystore.protocol.api.PoolUse;
 
 /**
- * Refuses new rows, uses and descriptions that would grow the catalog beyond {@link CatalogSize}. A
- * catalog that is too large already accepts every other change.
+ * Refuses changes that would make the catalog larger than {@link CatalogSize} allows. The catalog
+ * grows by new products and pools, by further pools that a product uses, and by descriptions. A
+ * catalog that is already too large still accepts changes that do not make it grow.
  */
 public record SizeCheck(Function<String, @Nullable Article> rows, LongSupplier bytes) {
 

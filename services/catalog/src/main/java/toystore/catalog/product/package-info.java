@@ -1,4 +1,7 @@
-/** The row of a product or pool, its history, and which rows a list or a catalog takes. */
+/**
+ * The row of a product or pool, the products' change history, the filters for listings, and the
+ * check of the catalog's size limit.
+ */
 @NullMarked
 package toystore.catalog.product;
 

@@ -25,9 +25,11 @@ import toystore.internal.stored.catalog.Stock;
 /** Reads the products of a backup for a catalog that is being restored. */
 public final class CatalogBackup implements OtherCatalogs {
   /**
-   * The number that is added to the version of each product. After the backup, clients may have
-   * seen later versions, with other quantities than the restored store will have. This number
-   * avoids these versions even with a wrong clock; see {@link CatalogStateMachine#isJustRestored}.
+   * The number that a restore adds to the version of each product. After the backup, clients may
+   * have seen later versions, with other quantities than the restored store will have, so these
+   * versions must not be used again. The first command after the restore also raises the versions,
+   * based on the wall clock ({@link CatalogStateMachine#isJustRestored}). This number skips the
+   * used versions even if that clock is wrong.
    */
   public static final long VERSIONS_AFTER_BACKUP = 1_000_000_000;
 
@@ -40,8 +42,8 @@ public final class CatalogBackup implements OtherCatalogs {
   }
 
   /**
-   * Returns all products in one page. The stock accounts for exactly the orders in the backup. If
-   * the order replicas have later orders, the catalog accounts for them before it sells.
+   * Returns all products in one page. Their stock reflects exactly the orders in the backup. If the
+   * order replicas have later orders, the catalog counts their units as sold before it sells again.
    */
   @Override
   public CatalogPage fetch(String member, EndedHoldKey after) throws IOException {
@@ -79,9 +81,10 @@ public final class CatalogBackup implements OtherCatalogs {
   }
 
   /**
-   * Returns the next page; the file can only be read from its beginning to its end. A backup of
-   * format 1 does not contain the ids of the requests, so a request from before the backup has an
-   * effect again if it is repeated after the restore.
+   * Returns the next page of the products' change history. The backup's file can only be read
+   * sequentially, so it stays open between calls. A backup of format 1 does not contain the ids of
+   * the requests, so a request from before the backup has an effect again if it is repeated after
+   * the restore.
    */
   @Override
   public List<ProductChangeRow> changes(String member, long after, long maxLogIndex)

@@ -19,17 +19,27 @@ import toystore.replica.PeerReader;
 
 /**
  * Requests from another member the state that this catalog missed. A catalog does this if the
- * leader has deleted the log entries that the catalog needs next. The other member sends all
+ * leader has deleted the Raft log entries that the catalog needs next. The other member sends all
  * products, all open holds, and the ended holds that this catalog missed.
  *
- * <p>The catalog installs the ended holds first, and then the products and open holds in one
- * transaction. After an interruption, it begins again.
+ * <p>The catalog writes the ended holds to its H2 file first, and then the products and open holds
+ * in one transaction. After an interruption, it begins again.
  */
 public record CatalogCatchUp(PeerReader peers) implements OtherCatalogs {
-  /** The key of the last ended hold that the caller has. */
+  /**
+   * Asks for the ended holds that follow the last ended hold that the caller has.
+   *
+   * @param after the index of the Raft log entry that ended that hold
+   * @param hold the id of that hold
+   */
   public record After(long after, UUID hold) {}
 
-  /** Asks for the changes of products after a number, up to an index of the log. */
+  /**
+   * Asks for a page of the products' change history.
+   *
+   * @param after the number of the last change that the caller has, or -1
+   * @param index changes by Raft log entries after this index are left out
+   */
   public record ChangesAfter(@IfAbsent(-1) long after, long index) {}
 
   public record Changes(List<ProductChangeRow> rows) {}
@@ -41,9 +51,10 @@ public record CatalogCatchUp(PeerReader peers) implements OtherCatalogs {
       Call.get("/missed-changes", ChangesAfter.class, cbor(Changes.class))
           .onlyFor(PeerRole.CATALOG);
 
-  /** The response to a request for the rows that follow a given key. */
+  /** Answers another catalog's request for the page of state that follows the given ended hold. */
   public static CatalogPage page(CatalogState state, EndedHoldKey after) {
-    // The file follows the log with a delay, and a member that joins needs the newest entry.
+    // The page is read from the H2 file, which lags behind the Raft log. Flush first, because a
+    // member that joins the group needs a state that includes the newest entry.
     var _ = state.persist().join();
     return state.file().missedAfter(after, MissedStateFetcher.PAGE_ROWS);
   }
@@ -53,9 +64,13 @@ public record CatalogCatchUp(PeerReader peers) implements OtherCatalogs {
     return peers.ask(member, STATE.with(new After(after.logIndex(), after.holdId())));
   }
 
-  /** The response to a request for the changes after a number, up to an index of the log. */
+  /**
+   * Answers another catalog's request for the product changes whose numbers are higher than {@code
+   * after}, up to an index of the Raft log.
+   */
   public static Changes changes(CatalogState state, long after, long maxLogIndex) {
-    // A change with the most pools has 10 kB, so these pages have fewer rows than others.
+    // A change that lists the maximum number of pools takes 10 kB, so these pages have fewer rows
+    // than the pages of ended holds.
     return new Changes(state.file().changesAfter(after, maxLogIndex, ApiPaths.PRODUCT_PAGE));
   }
 

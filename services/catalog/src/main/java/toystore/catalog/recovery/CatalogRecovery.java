@@ -26,9 +26,13 @@ import toystore.settings.RecoveryFiles;
 import toystore.settings.RecoveryFiles.Units;
 
 /**
- * The part of a catalog in a recovery from the last host, or in a heal of the only replicas. Its
- * log and the order log may have ended at different moments, so the catalog keeps only what was
- * stocked, and takes the rest from the orders.
+ * Recomputes the catalog's stock from the orders. This runs when an operator recovers the store
+ * from its last surviving host ({@code toyctl recover}), or repairs a store that has only one
+ * catalog replica ({@code toyctl heal}).
+ *
+ * <p>The catalog's Raft log and the order log may have ended at different times. So the catalog
+ * keeps only the total number of stocked units of each product, and takes the sold and reserved
+ * units from the order replica.
  */
 public final class CatalogRecovery implements ReplicaRecovery.Reconciliation<CatalogState> {
   private static final System.Logger LOG = System.getLogger(CatalogRecovery.class.getName());
@@ -54,9 +58,11 @@ public final class CatalogRecovery implements ReplicaRecovery.Reconciliation<Cat
   }
 
   /**
-   * The products and pools after exactly these sales, without open holds.
+   * Returns the products and pools with a stock that reflects exactly these sales and has no open
+   * holds.
    *
-   * @param followed the number of records of the journal that the known rows reflect
+   * @param known the rows that the catalog has
+   * @param followed the number of journal records that these rows reflect
    */
   public static List<ProductRow> recounted(
       List<ProductRow> known, long followed, RecoveryFiles.Sales sales, Consumer<String> warnings) {
@@ -84,7 +90,9 @@ public final class CatalogRecovery implements ReplicaRecovery.Reconciliation<Cat
     new TreeMap<>(sales.uses())
         .forEach((name, uses) -> {
           ProductRow product = requireNonNull(rows.get(name));
-          // A catalog that has followed the record knows these uses, or newer ones.
+          // The journal record of the product's last sale lists the pools that the product used
+          // then. Adopt them only if the catalog has not applied that record. Otherwise the catalog
+          // already has these pools, or a newer list.
           if (uses.number() >= followed
               && !Set.copyOf(uses.pools()).equals(Set.copyOf(product.saleSetup().uses()))) {
             rows.put(name, EffectiveProduct.withUses(product, uses.pools(), rows::get));

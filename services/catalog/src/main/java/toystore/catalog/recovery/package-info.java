@@ -1,4 +1,7 @@
-/** How a catalog gets a state that it lacks: from another member, a backup or its last host. */
+/**
+ * How a catalog gets state that it lacks: from another member, from a backup, or from the orders on
+ * the last surviving host.
+ */
 @NullMarked
 package toystore.catalog.recovery;
 

@@ -13,7 +13,11 @@ import toystore.internal.stored.checkout.StockMove;
 import toystore.internal.stored.order.OrdersSince;
 import toystore.internal.stored.step.BasketHold;
 
-/** Reads the holds of a {@link CatalogState} between two entries of its log. */
+/**
+ * Reads the holds of a {@link CatalogState} under its lock, so that no read sees a half-applied
+ * entry of the Raft log. A hold is <em>open</em> until it ends, when it is settled (sold or
+ * reserved) or released.
+ */
 public final class AppliedHolds {
   private final Object lock;
   private final CatalogStateMachine state;
@@ -24,7 +28,8 @@ public final class AppliedHolds {
   }
 
   /**
-   * The open holds that were made before a time of the log, oldest first, at most {@code limit}.
+   * Returns at most {@code limit} open holds that were made before a time of the Raft log's clock,
+   * oldest first.
    */
   public List<Hold.InDoubt> doubtful(long beforeMs, int limit) {
     synchronized (lock) {
@@ -37,14 +42,23 @@ public final class AppliedHolds {
     }
   }
 
-  /** What the next entry would answer to these holds if it would refuse them all, or else null. */
+  /**
+   * Returns the refusals that these requests for holds would get if they were applied now. Returns
+   * null if any hold would be granted, or if no command has been applied since a restore. Changes
+   * nothing.
+   */
   public CatalogCommand.@Nullable Result refusals(List<Hold> holds) {
     synchronized (lock) {
       return state.isJustRestored() ? null : state.refusals(holds);
     }
   }
 
-  /** Likewise for baskets. The result is also null unless the stock has exactly these moves. */
+  /**
+   * Returns the refusals that these baskets would get if they were applied now. Returns null if any
+   * basket would be held, or if no command has been applied since a restore. Also returns null
+   * unless {@code moves} has no stock changes to apply and the stock reflects exactly as many
+   * journal records as {@code moves} reports. Changes nothing.
+   */
   public CatalogCommand.@Nullable Result refusals(StockMove.Page moves, List<BasketHold> baskets) {
     synchronized (lock) {
       return state.isJustRestored() ? null : state.refusals(moves, baskets);
@@ -73,7 +87,10 @@ public final class AppliedHolds {
     }
   }
 
-  /** Returns those of the given sales whose hold has not ended, except those of the journal. */
+  /**
+   * Returns those of the given sales whose hold has not ended. Leaves out the orders that a record
+   * of the journal has placed, because the catalog learns of them from the journal.
+   */
   public List<OrdersSince.Sale> notEnded(List<OrdersSince.Sale> sales) {
     synchronized (lock) {
       return sales.stream()

@@ -15,7 +15,10 @@ import toystore.internal.http.ApiException;
 import toystore.internal.message.CatalogEdits;
 import toystore.internal.message.PoolChanges;
 
-/** Reads the products and pools of a {@link CatalogState} between two entries of its log. */
+/**
+ * Reads the products and pools of a {@link CatalogState} under its lock, so that no read sees a
+ * half-applied entry of the Raft log.
+ */
 public final class AppliedProducts {
   private final Object lock;
   private final CatalogStateMachine state;
@@ -40,14 +43,20 @@ public final class AppliedProducts {
     }
   }
 
-  /** The name of a product that looks like this name in any letter case, or null. */
+  /**
+   * Returns the name of a product or pool that looks the same as this name to a person, ignoring
+   * letter case, or null if there is none.
+   */
   public @Nullable String lookalike(String name) {
     synchronized (lock) {
       return table.lookalike(name);
     }
   }
 
-  /** A product with what its pools allow, or null. */
+  /**
+   * Returns the product combined with its pools, which limit its quantity and its sale times, or
+   * null if there is no such product.
+   */
   public @Nullable EffectiveProduct effective(String name) {
     synchronized (lock) {
       ProductRow row = table.get(name);
@@ -61,7 +70,10 @@ public final class AppliedProducts {
     }
   }
 
-  /** See {@link toystore.internal.stored.catalog.CatalogSize}. */
+  /**
+   * Returns the estimated size of all products and pools in bytes, as {@link
+   * toystore.internal.stored.catalog.CatalogSize} computes it.
+   */
   public long bytes() {
     synchronized (lock) {
       return table.bytes();
@@ -75,9 +87,10 @@ public final class AppliedProducts {
   }
 
   /**
-   * The pool with this name.
+   * Returns the pool with this name.
    *
-   * @throws ApiException with status 404 if there is none, or 410 if it is retired and must not be
+   * @throws ApiException with status 404 if there is no such pool, or 410 if it is retired and
+   *     {@code mayBeRetired} is false
    */
   public ProductRow pool(String name, boolean mayBeRetired) {
     synchronized (lock) {
@@ -92,7 +105,10 @@ public final class AppliedProducts {
     }
   }
 
-  /** The pools after a place in listing order that are not retired, at most {@code limit}. */
+  /**
+   * Returns at most {@code limit} pools that are not retired, in listing order, beginning after the
+   * given listing position.
+   */
   public List<ProductRow> poolsAfter(int place, int limit) {
     synchronized (lock) {
       return table.shared().poolsAfter(place, limit);
@@ -100,7 +116,8 @@ public final class AppliedProducts {
   }
 
   /**
-   * The products on sale that use a pool, after a place in listing order, at most {@code limit}.
+   * Returns at most {@code limit} products that use a pool and are not retired, in listing order,
+   * beginning after the given listing position.
    */
   public List<ProductRow> usersAfter(String pool, int place, int limit) {
     synchronized (lock) {
@@ -113,7 +130,10 @@ public final class AppliedProducts {
     }
   }
 
-  /** The products after a position in listing order, at most {@code limit}. */
+  /**
+   * Returns at most {@code limit} products and pools in listing order, beginning after the given
+   * listing position. Includes retired rows.
+   */
   public List<ProductRow> after(int position, int limit) {
     synchronized (lock) {
       return table.after(position, limit);
@@ -127,21 +147,30 @@ public final class AppliedProducts {
     }
   }
 
-  /** The next page for the order leader's copy of the shared rows. */
+  /**
+   * Returns the next page of changes for the order leader's copy of the pools and of the products
+   * that have ever used a pool.
+   */
   public PoolChanges.Page poolChanges(PoolChanges.Since since, Supplier<UUID> epochs) {
     synchronized (lock) {
       return table.shared().page(since, epochs, table::get);
     }
   }
 
-  /** Whether {@link CatalogCommand.Advance} would open or close anything at this time. */
+  /**
+   * Returns whether the opening or the close of any sale is due at this time of the wall clock, so
+   * that {@link CatalogCommand.Advance} has work to do.
+   */
   public boolean isDue(long wallMs) {
     synchronized (lock) {
       return table.schedule().isDue(wallMs);
     }
   }
 
-  /** The time of the next opening, if that is not after {@code wallMs}. */
+  /**
+   * Returns the time at which the next sale opens, or empty if no sale opens at or before {@code
+   * wallMs}.
+   */
   public OptionalLong nextOpening(long wallMs) {
     synchronized (lock) {
       return table
@@ -157,14 +186,25 @@ public final class AppliedProducts {
     }
   }
 
-  /** See {@link CatalogEdits.Mark}. */
+  /**
+   * Returns the counters by which a reader can tell whether any product was edited since its last
+   * read ({@link CatalogEdits.Mark}).
+   *
+   * @param process identifies this run of the catalog, because the count of edits is not stored
+   */
   public CatalogEdits.Mark mark(UUID process) {
     synchronized (lock) {
       return new CatalogEdits.Mark(process, table.edits().count(), state.edits().lastNumber() + 1);
     }
   }
 
-  /** The rows that were edited after a count of this process, or all for the count -1. */
+  /**
+   * Returns the rows that have changed, other than by a sale, since a reader's last read. Returns
+   * all rows if {@code count} is -1, or if all rows were replaced since that read.
+   *
+   * @param count the count of edits in the {@link #mark} that this process returned at the reader's
+   *     last read, or -1
+   */
   public CatalogEdits editsAfter(UUID process, long count) {
     CatalogEdits.Mark mark;
     long index;

@@ -32,17 +32,18 @@ import toystore.protocol.api.Refusal;
 import toystore.protocol.api.RestockPolicy;
 
 /**
- * The commands of the catalog's log. The leader that proposes a command puts the times and prices
- * into it, so that all replicas apply the same values.
+ * The commands of the catalog's Raft log. The leader that proposes a command puts the times and
+ * prices into it, so that all replicas apply the same values.
  *
- * <p>Old log entries may contain names that are not normalized, or that look the same, so the state
- * finds only exact names. A new leader normalizes the old names with one {@code Rename}, and
- * refuses a new lookalike before it proposes the change.
+ * <p>Old log entries may contain names that are not normalized, or different names that look the
+ * same. So the state machine matches names only exactly. A new leader normalizes the old names with
+ * one {@code Rename}. It refuses a new name that looks like an existing name before it proposes the
+ * change.
  */
 public sealed interface CatalogCommand extends CborRecord {
   /**
-   * The time of the log when the leader proposed the command, as the leader estimated it, in
-   * milliseconds since 1970 ({@link toystore.replica.LogClock}).
+   * Returns the time at which the leader proposed the command, in milliseconds since 1970. This is
+   * the leader's estimate of the Raft log's own clock ({@link toystore.replica.LogClock}).
    */
   long timeMs();
 
@@ -53,8 +54,9 @@ public sealed interface CatalogCommand extends CborRecord {
    * @param total the number of products in all parts together
    * @param position the position of the first product of this part. The part with the last products
    *     is the first to be imported, and the part with position 0 completes the import
-   * @param recordsRefills whether the history shall show which products refill by the choice of the
-   *     file. Only the part that completes the import has it
+   * @param recordsRefills whether to add an entry to the change history for each product that
+   *     refills automatically, to record that the product file chose this. Only the part that
+   *     completes the import sets this flag
    */
   @CborTag(9)
   record Import(
@@ -75,7 +77,12 @@ public sealed interface CatalogCommand extends CborRecord {
     }
   }
 
-  /** One product or pool of an import. Without {@code restock} it refills, as old logs mean it. */
+  /**
+   * One product or pool of an import.
+   *
+   * @param restock null means that the product refills automatically, which old log entries rely on
+   * @param terms the sale setup, or null if the product has none
+   */
   record Line(
       String name,
       long priceCents,
@@ -92,7 +99,10 @@ public sealed interface CatalogCommand extends CborRecord {
           .withSetup(requireNonNullElse(terms, SaleSetup.NONE));
     }
 
-    /** A line with the state that its sale times have at this time of the wall clock. */
+    /**
+     * Converts an item of a product file to a line. Whether its sale is upcoming, open or closed is
+     * decided by the wall-clock time {@code wallMs}.
+     */
     public static Line of(ProductCsv.Item item, long wallMs) {
       SaleSetup terms = Setups.first(item.pool(), item.setup(), wallMs);
       return new Line(
@@ -114,10 +124,11 @@ public sealed interface CatalogCommand extends CborRecord {
   record Rename(long timeMs) implements CatalogCommand {}
 
   /**
-   * Outcomes of earlier holds, and new holds.
+   * Ends earlier holds as the order leader has reported, and then makes new holds. An earlier hold
+   * is either settled (sold) or released.
    *
-   * @param ordersBelow before this command, the stock accounts for all orders with numbers below
-   *     this value; 0 if the leader does not know, and in logs of older versions
+   * @param ordersBelow before this command, the stock counts all orders with numbers below this
+   *     value as sold; 0 if the leader does not know, and in logs of older versions
    */
   @CborTag(7)
   record Change(long timeMs, List<Hold> holds, Hold.Outcomes outcomes, long ordersBelow)
@@ -147,12 +158,12 @@ public sealed interface CatalogCommand extends CborRecord {
   }
 
   /**
-   * Counts the pieces of these orders as sold, unless they already count as sold. If the hold of an
+   * Counts the units of these orders as sold, unless they already count as sold. If the hold of an
    * order is still open, this command settles the hold. A catalog that was restored from an older
-   * copy may not know the hold. Then the pieces are taken from the stock on hand.
+   * copy may not know the hold. Then the units are taken from the stock on hand.
    *
-   * @param ordersBelow after this command, the stock accounts for all orders with numbers below
-   *     this value
+   * @param ordersBelow after this command, the stock counts all orders with numbers below this
+   *     value as sold
    */
   @CborTag(8)
   record Account(long timeMs, List<OrdersSince.Sale> sales, long ordersBelow)
@@ -162,17 +173,25 @@ public sealed interface CatalogCommand extends CborRecord {
     }
   }
 
-  /** Follows the journal of the order log, releases holds, and holds baskets, in this order. */
+  /**
+   * Applies the stock changes ({@code moves}) of the next journal records, releases holds, and
+   * holds baskets, in this order.
+   */
   @CborTag(14)
   record Baskets(long timeMs, StockMove.Page moves, List<UUID> released, List<BasketHold> holds)
       implements CatalogCommand {}
 
-  /** The journal has only this many records, because the order replicas got older files. */
+  /**
+   * Lowers the number of journal records that the stock reflects to {@code records}. The leader
+   * proposes this if the journal has become shorter, because the files of the order replicas were
+   * replaced by an older copy.
+   */
   @CborTag(15)
   record Rewind(long timeMs, long records) implements CatalogCommand {}
 
   /**
-   * Opens and closes the products and pools whose times have come. Their versions stay.
+   * Opens and closes the sales of the products and pools whose opening or closing time has passed.
+   * Their versions do not change.
    *
    * @param wallMs the time of the leader's wall clock
    * @param limit the largest number of rows to change
@@ -184,13 +203,18 @@ public sealed interface CatalogCommand extends CborRecord {
    * Changes products as a person has requested ({@link ProductChanges}).
    *
    * @param id the id of the request; a repeated request has no further effect
-   * @param ownKey whether the id comes from a key that belongs to the user
-   * @param wallMs the time of the leader's wall clock if a change has a setup, otherwise null
-   * @param safeDefaults false in an entry from before {@link FeatureLevel#SAFE_DEFAULTS}. The
-   *     changes stay as they were sent, so that a repeated request equals the first one
-   * @param mayOversell see {@link ProductChanges}
-   * @param judged whether {@link toystore.internal.stored.catalog.SetupRisks} judges the result,
-   *     and new pools get the defaults of {@link FeatureLevel#SAFE_RESCUES}
+   * @param ownKey whether the request's key is private to the user. The request is then recorded
+   *     under an id that is derived from {@code id} and {@code user}
+   * @param wallMs the time of the leader's wall clock if a change sets a sale setup, otherwise null
+   * @param safeDefaults whether omitted fields get the defaults of {@link
+   *     FeatureLevel#SAFE_DEFAULTS}; false in entries from before that level. The leader sets this
+   *     flag instead of filling the defaults into the changes, so that a repeated request still
+   *     equals the first request
+   * @param mayOversell the names of the products and pools for which the user accepts a risk of
+   *     overselling, or null
+   * @param judged whether the result is checked for {@link
+   *     toystore.internal.stored.catalog.SetupRisks}, and new pools get the defaults of {@link
+   *     FeatureLevel#SAFE_RESCUES}
    */
   @CborTag(13)
   record Edit(
@@ -213,11 +237,12 @@ public sealed interface CatalogCommand extends CborRecord {
   /**
    * Restocks products that are out of stock.
    *
-   * @param wanted how many pieces of each restocked product are on hand after the command
+   * @param wanted how many units of each restocked product are on hand after the command
    * @param limit the largest number of products to restock, so that one log entry does not change
    *     too many products
-   * @param skipsHeld whether products with open holds are left alone
-   * @param skipsReserved likewise for products with reserved units; it needs feature level 8
+   * @param skipsHeld whether products with open holds are skipped
+   * @param skipsReserved whether products with reserved units are skipped; true only from feature
+   *     level 8 on
    */
   @CborTag(10)
   record Restock(
@@ -244,46 +269,56 @@ public sealed interface CatalogCommand extends CborRecord {
     }
   }
 
-  /** Turns refills off for the products at these places of the listing. */
+  /**
+   * Turns automatic refills off for some products.
+   *
+   * @param places the listing positions of these products
+   */
   @CborTag(17)
   record EndRefills(long timeMs, List<Integer> places) implements CatalogCommand {}
 
   /**
-   * Moves the prune horizon: deletes the ended holds that were requested before a time. After this
-   * command, every hold that was requested before that time counts as ended, unless it is still
-   * open.
+   * Deletes the ended holds that were requested before {@code beforeMs}, which is called the
+   * <em>prune horizon</em>. After this command, every hold that was requested before that time
+   * counts as ended, unless it is still open.
    */
   @CborTag(4)
   record Prune(long timeMs, long beforeMs) implements CatalogCommand {}
 
-  /** Every replica keeps a copy of its stock at this index, so that replicas can be compared. */
+  /**
+   * Makes every replica keep a copy of its stock at the log index of this command, so that the
+   * replicas can be compared. Changes no stock.
+   */
   @CborTag(5)
   record Fence(long timeMs) implements CatalogCommand {}
 
   /**
-   * Says whether front ends may have cache leases. A catalog that becomes leader need not wait for
-   * leases if its predecessor has ended all of them.
+   * Records whether front ends may have cache leases. A catalog that becomes leader need not wait
+   * for leases to expire if its predecessor has ended all of them.
    *
    * @param endedInTerm the term of the leader that has ended all leases and grants no more, or 0 if
-   *     front ends may have leases again. The command has no effect in another term, because that
-   *     leader cannot know the leases of others
+   *     front ends may have leases again. If the command is logged in another term, the leases do
+   *     not count as ended, because the proposer cannot know which leases other leaders have
+   *     granted
    */
   @CborTag(12)
   record Leases(long timeMs, long endedInTerm) implements CatalogCommand {
     /** The value of {@code endedInTerm} if front ends may have leases. */
     static final long POSSIBLE = 0;
 
-    /** Front ends may have leases from now on. */
+    /** Returns the command that records that front ends may have leases again. */
     public static Leases possible(long timeMs) {
       return new Leases(timeMs, POSSIBLE);
     }
   }
 
   /**
-   * Says how long a cache lease can last, and so how long the next leader must wait.
+   * Records how long a cache lease can last, and so how long the next leader must wait for the
+   * leases to expire.
    *
-   * @param term the term of the leader that has waited for all earlier leases. The command has no
-   *     effect in another term, because that leader cannot know the leases of others
+   * @param term the term of the leader that has waited until all earlier leases expired. The
+   *     command has no effect if it is logged in another term, because the proposer cannot know
+   *     which leases other leaders have granted
    */
   @CborTag(19)
   record LeaseLength(long timeMs, long term, long lengthMs) implements CatalogCommand {}
@@ -291,15 +326,15 @@ public sealed interface CatalogCommand extends CborRecord {
   /**
    * The result of a command.
    *
-   * @param answers one for each hold, in order
-   * @param unknown the settled holds that the catalog had never made. An {@link Account} still
-   *     counts the pieces of their orders as sold; any other command does not
+   * @param answers one answer for each requested hold, in order
+   * @param unknown the holds that were reported as sold but that the catalog had never made. An
+   *     {@link Account} still counts the units of their orders as sold; any other command does not
    * @param visible the new state of each product that changed visibly or that an answer describes.
-   *     The catalog must publish these states before it sends the answers
+   *     The catalog must let all readers see these states before it sends the answers
    * @param refusal why an {@link Edit} changed nothing, or null
-   * @param reason the value of {@code error.reason} for this refusal, or null
+   * @param reason the value of the API's field {@code error.reason} for this refusal, or null
    * @param baskets one answer for each basket, in order
-   * @param edited the products and pools of an {@link Edit}
+   * @param edited the products and pools that an {@link Edit} has changed
    */
   record Result(
       List<Hold.Answer> answers,

@@ -16,8 +16,10 @@ import toystore.db.storage.LogPositionTable;
 import toystore.protocol.api.Coded;
 
 /**
- * The history that is too long for memory, and so is only in the H2 file: changes of products and
- * ended holds. Reads it for clients and other catalogs, and writes what this catalog has missed.
+ * Accesses the catalog's data that is too large for memory, and so is only in the H2 file: the
+ * products' change history and the holds that have ended. This class reads the data for clients and
+ * for other catalogs. It also writes the rows that this catalog fetches from another catalog when
+ * it has fallen behind.
  */
 public final class CatalogFile {
   private final Database database;
@@ -27,26 +29,31 @@ public final class CatalogFile {
   }
 
   /**
-   * The recorded changes of products after a number, sorted by number, at most {@code limit}.
+   * Returns the first {@code limit} product changes whose numbers are higher than {@code number},
+   * sorted by number.
    *
-   * @param maxLogIndex changes by entries after this index are left out
+   * @param maxLogIndex changes by Raft log entries after this index are left out
    */
   public List<ProductChangeRow> changesAfter(long number, long maxLogIndex, int limit) {
     return database.read(
         connection -> ProductChangeTable.after(connection, number, maxLogIndex, limit));
   }
 
-  /** See {@link ProductChangeTable#names}. */
+  /**
+   * Returns the names of the products for which a request has set this value in this column of the
+   * change history; see {@link ProductChangeTable#names}.
+   */
   public Set<String> changedNames(String column, Coded value) {
     return Set.copyOf(database.read(c -> ProductChangeTable.names(c, column, value)));
   }
 
   /**
-   * Returns the next page for another catalog, which already has the ended holds up to this key.
+   * Returns the next page of state for another catalog that has fallen behind. That catalog already
+   * has the ended holds up to {@code key}. The last page also contains all products and open holds.
    */
   public CatalogPage missedAfter(EndedHoldKey key, int limit) {
-    // The file contains the state at exactly one position. The other catalog gets later entries
-    // through the log.
+    // A snapshot of the H2 file has the state at exactly one log position. The other catalog gets
+    // later entries through the Raft log.
     return database.readSnapshot(connection -> {
       LogPosition position = LogPositionTable.readApplied(connection);
       List<EndedHold> ended = EndedHoldTable.after(connection, key, position.index(), limit);
@@ -61,7 +68,7 @@ public final class CatalogFile {
                 : null,
             ended);
       } catch (DamagedFileException e) {
-        // As with damage that H2 finds, the node halts.
+        // An SQLException makes the node halt, as it does when H2 itself finds damage.
         throw new SQLException(e);
       }
     });
@@ -77,10 +84,11 @@ public final class CatalogFile {
   }
 
   /**
-   * Fetches and writes the changes of products after a number, page by page. They count only after
-   * {@link ProductEdits#adoptUpTo}.
+   * Fetches the product changes whose numbers are higher than {@code after} from another catalog,
+   * and writes them to H2, page by page. The state machine ignores these rows until {@link
+   * ProductEdits#adoptUpTo} is called.
    *
-   * @return the number of the last change up to this index of the log
+   * @return the number of the last change that Raft log entries up to {@code maxLogIndex} have made
    */
   long fetchChanges(OtherCatalogs others, String leader, long after, long maxLogIndex)
       throws IOException {

@@ -9,15 +9,16 @@ import toystore.protocol.api.Added;
 import toystore.replica.MissedStateFetcher;
 
 /**
- * One page of the state that a catalog missed, from another catalog. The page contains ended holds
- * in the order of {@link EndedHoldKey}. The state has the log position ({@code term}, {@code
- * index}).
+ * One page of the state that a catalog sends to another catalog that has fallen behind. The page
+ * contains ended holds in the order of {@link EndedHoldKey}. It was read from the state at the Raft
+ * log position ({@code term}, {@code index}).
  *
- * @param nowMs the log's time at the position
- * @param prunedBeforeMs the prune horizon at the position
- * @param ordersBelow at the position, the stock accounts for all orders with numbers below this
- *     value
- * @param whole all products and open holds at the position, if this is the last page; otherwise
+ * @param nowMs the time of the Raft log's clock at that position
+ * @param prunedBeforeMs at that position, the ended holds that were requested before this time have
+ *     been deleted
+ * @param ordersBelow at that position, the stock counts all orders with numbers below this value as
+ *     sold
+ * @param whole all products and open holds at that position, if this is the last page; otherwise
  *     null
  */
 public record CatalogPage(

@@ -19,16 +19,18 @@ public sealed interface CatalogRowChange {
   /** A hold that was settled or released. */
   record Ended(EndedHold hold) implements CatalogRowChange {}
 
-  /** A change of a product that a person requested. */
+  /** A new entry in the products' change history. */
   record ChangeRecorded(ProductChangeRow row) implements CatalogRowChange {}
 
   /**
-   * The time of the log: the latest time in its entries.
+   * The new content of the single row that has the catalog's clock and its other global values.
    *
-   * @param prunedBeforeMs the prune horizon; ended holds that were requested before it are deleted
-   * @param ordersBelow the stock accounts for all orders with numbers below this value
-   * @param followed the number of records of the journal that the stock reflects; null for none
-   * @param leaseMs see {@link CatalogCommand.LeaseLength}; null until a leader has logged it
+   * @param nowMs the time of the Raft log, which is the latest timestamp in its entries
+   * @param prunedBeforeMs the ended holds that were requested before this time are deleted
+   * @param ordersBelow the stock counts all orders with numbers below this value as sold
+   * @param followed the number of records of the journal that the stock reflects; null instead of 0
+   * @param leaseMs the length of a cache lease ({@link CatalogCommand.LeaseLength}); null until a
+   *     leader has recorded it
    */
   record Time(
       long nowMs,

@@ -21,9 +21,10 @@ import toystore.replica.LogClock;
 import toystore.replica.MissedStateFetcher;
 
 /**
- * The products and holds of one catalog as its log determines them. Commands are applied in memory
- * and written to H2 later. This is the <em>applied</em> state; clients read the published state of
- * {@link toystore.node.cache.ChangePublisher}.
+ * The products and holds of one catalog, as its Raft log determines them. Commands are applied in
+ * memory and written to H2 later. This is the <em>applied</em> state. Clients read the
+ * <em>published</em> state in {@link toystore.node.cache.ChangePublisher}, which gets a change only
+ * once no cache can show the old state.
  */
 public final class CatalogState implements ReplicatedState {
   private static final System.Logger LOG = System.getLogger(CatalogState.class.getName());
@@ -71,8 +72,9 @@ public final class CatalogState implements ReplicatedState {
   }
 
   /**
-   * Logs each sale in the entries after an index. A start applies earlier entries again, whose
-   * lines would look like further sales.
+   * Writes a line to the request log for each sale in the Raft log entries after an index. Earlier
+   * entries are left out, because a node applies them again when it starts, and their lines would
+   * look like new sales.
    */
   public synchronized void logTo(RequestLog log, long afterIndex) {
     state.logTo(log, afterIndex);
@@ -122,16 +124,18 @@ public final class CatalogState implements ReplicatedState {
     clock.observe(state.logTimeMs());
     writer.append(position, changes);
     if (decoded instanceof CatalogCommand.Edit && ++edits % (ProductEdits.REMEMBERED / 2) == 0) {
-      // H2 must have each request before memory forgets it.
+      // ProductEdits recognizes a repeated request by its id, and keeps only the latest ids in
+      // memory. Commit regularly, so that H2 has each request before its id is evicted from memory.
       var _ = writer.commit().join();
     }
     return result;
   }
 
   /**
-   * Fetches the ended holds that this catalog has missed, page by page, so that neither side has to
-   * keep all of them in memory. Until the last page is installed, this catalog ignores the fetched
-   * holds, because it has not applied the entries that ended them.
+   * Fetches from the leader the state that this catalog has missed, and replaces its own state with
+   * it. The ended holds come page by page, so that neither side has to keep all of them in memory.
+   * Until the last page has arrived, this catalog ignores the fetched holds, because it has not
+   * applied the entries that ended them.
    */
   @Override
   public LogPosition install(String leader) throws IOException {
@@ -179,7 +183,8 @@ public final class CatalogState implements ReplicatedState {
     if (mismatch != null) {
       throw new IOException("the state of the other catalog contradicts itself: " + mismatch);
     }
-    // The log continued to apply entries while the pages were fetched.
+    // This replica continued to apply entries while the pages were fetched. If it has reached the
+    // position of the fetched state, it keeps its own state.
     if (page.position().index() <= state.applied().index()) {
       return writer.drain().join();
     }
@@ -190,10 +195,11 @@ public final class CatalogState implements ReplicatedState {
   }
 
   /**
-   * Replaces the stock of a stopped catalog, drops its open holds, and moves it to the next index.
+   * Replaces the stock of a stopped catalog, drops its open holds, and advances its applied log
+   * index by one.
    *
-   * @param orders the number of orders that the rows reflect
-   * @param records the number of records of the journal that they reflect
+   * @param orders the number of orders that the new rows reflect
+   * @param records the number of records of the journal that the new rows reflect
    */
   public synchronized void replaceStock(
       long term, List<ProductRow> rows, long orders, long records) {
@@ -215,7 +221,10 @@ public final class CatalogState implements ReplicatedState {
     return !state.isImported();
   }
 
-  /** Whether the products come from a backup, and get their versions with the next command. */
+  /**
+   * Returns whether the products come from a backup and no command has been applied since. The next
+   * command then raises the versions of all products.
+   */
   public synchronized boolean isJustRestored() {
     return state.isJustRestored();
   }
@@ -234,8 +243,9 @@ public final class CatalogState implements ReplicatedState {
   }
 
   /**
-   * The stock of this catalog at a fence, or null if the fence is not applied yet or its stock is
-   * no longer kept.
+   * Returns the copy of the stock that this catalog made when it applied the {@link
+   * CatalogCommand.Fence} at this log index. Returns null if that entry is not applied yet or the
+   * copy is no longer kept.
    */
   public Stock.@Nullable Fenced fenced(long index) {
     StockFences.Fence fence = fenceAt(index);
@@ -251,12 +261,12 @@ public final class CatalogState implements ReplicatedState {
     return writer.pending();
   }
 
-  /** The latest time that a command of this log carries. */
+  /** Returns the latest timestamp of the applied commands, in milliseconds since 1970. */
   public long logTimeMs() {
     return state.logTimeMs();
   }
 
-  /** The order number below which the stock accounts for all orders. */
+  /** Returns the order number below which the stock counts all orders as sold. */
   public synchronized long ordersBelow() {
     return state.ordersBelow();
   }
@@ -269,7 +279,10 @@ public final class CatalogState implements ReplicatedState {
     return state.leasesEnded();
   }
 
-  /** See {@link CatalogCommand.LeaseLength}. Null until a leader has logged it. */
+  /**
+   * Returns the length of a cache lease in the last {@link CatalogCommand.LeaseLength}, or null if
+   * no leader has recorded a length yet.
+   */
   public synchronized @Nullable Long leaseMs() {
     return state.leaseMs();
   }

@@ -39,10 +39,18 @@ import toystore.protocol.api.RestockPolicy;
  * make. The lock of {@link CatalogState} guards this class, except for {@link #logTimeMs}.
  */
 public final class CatalogStateMachine {
-  /** Together with the time 0, this prune horizon marks a state that comes from a backup. */
+  /**
+   * The value of {@code prunedBeforeMs} that, together with a log time of 0, marks a state that was
+   * just restored from a backup. Normally {@code prunedBeforeMs} is the <em>prune horizon</em>: the
+   * time before which ended holds have been deleted.
+   */
   public static final long RESTORED_HORIZON_MS = 1;
 
-  /** No product changes more often than this in a millisecond. */
+  /**
+   * The factor that turns a time in milliseconds into a product version after a restore. No product
+   * changes more often than this in a millisecond, so the result is higher than any earlier
+   * version.
+   */
   private static final long VERSIONS_PER_MS = 1_000;
 
   private final ProductTable products = new ProductTable();
@@ -59,7 +67,10 @@ public final class CatalogStateMachine {
   /** The number of records of the journal that the stock reflects. */
   private long followed;
 
-  /** See {@link #leasesEnded}. It is not stored, because false is always safe. */
+  /**
+   * The value that {@link #leasesEnded()} returns. It is not stored in H2, because false is always
+   * safe: it only makes a new leader wait for the leases to expire.
+   */
   private boolean leasesEnded;
 
   private @Nullable Long leaseMs;
@@ -67,9 +78,11 @@ public final class CatalogStateMachine {
   private volatile long logTimeMs;
 
   /**
-   * Loads the state from a file that contains the changes of all entries up to the given position.
+   * Loads the state from an H2 file that contains the changes of all entries up to the given
+   * position.
    *
-   * @throws DamagedFileException if a row has changed, or the rows contradict each other
+   * @throws DamagedFileException if a row does not match its checksum, or the rows contradict each
+   *     other
    */
   CatalogStateMachine(Database database, LogPosition applied) {
     this.applied = applied;
@@ -221,16 +234,19 @@ public final class CatalogStateMachine {
   }
 
   /**
-   * Whether no command has followed a restore. An earlier restore of the same backup began with the
-   * same versions, so the first command raises them by its time, which comes from a wall clock.
+   * Returns whether the state comes from a backup and no command has been applied since. The first
+   * command after a restore raises all product versions to a number that is derived from its
+   * timestamp, which comes from a wall clock. Otherwise two restores of the same backup would use
+   * the same versions for different states.
    */
   boolean isJustRestored() {
     return logTimeMs == 0 && prunedBeforeMs == RESTORED_HORIZON_MS;
   }
 
   /**
-   * Whether the first import is complete. One without products leaves no row, so it sets the prune
-   * horizon, which is 0 until a catalog has opened or is restored.
+   * Returns whether the first import is complete. An import without products leaves no row that
+   * could show this, so it sets {@code prunedBeforeMs} to 1 instead. That field is 0 until the
+   * catalog has begun to serve or is restored.
    */
   boolean isImported() {
     return products.isComplete() || (products.size() == 0 && prunedBeforeMs > 0);
@@ -239,7 +255,9 @@ public final class CatalogStateMachine {
   private void raiseVersions(long least, List<CatalogRowChange> changes) {
     Map<String, ProductRow> rows = new LinkedHashMap<>();
     products.all().forEach(row -> rows.put(row.name(), row.withVersionFrom(least)));
-    // The sum of several raised versions would be too large for the numbers of JavaScript.
+    // The version that clients see is the sum of a product's own version and the versions of its
+    // pools. A sum of several raised versions would be too large for a JavaScript number, so the
+    // product's version offset is adjusted to cancel the excess.
     for (ProductRow row : products.all()) {
       long version = Math.max(least, EffectiveProduct.of(row, products::get).version());
       rows.put(
@@ -314,8 +332,9 @@ public final class CatalogStateMachine {
   private CatalogCommand.Result change(
       CatalogCommand.Change change, LogPosition position, List<CatalogRowChange> changes) {
     CommandInventory inventory = inventory(position, changes);
-    // A batch can carry an outdated number. The orders after this number may already be archived,
-    // and the next comparison could not read them. So only the command Account lowers the number.
+    // The command can carry an outdated ordersBelow. If the state adopted it, the next comparison
+    // with the order log would begin at orders that may already be archived, and could not read
+    // them. So only the command Account may lower the number.
     ordersBelow = Math.max(ordersBelow, change.ordersBelow());
     // Apply the outcomes first: a new hold in the same command may need the stock of a released
     // hold.
@@ -367,12 +386,18 @@ public final class CatalogStateMachine {
     return CatalogCommand.Result.ofBaskets(answers, inventory.visible());
   }
 
-  /** What the next entry would see, for reading only. */
+  /**
+   * Returns the products and holds as the next log entry would see them. The caller must not change
+   * them.
+   */
   private CommandInventory nextInventory() {
     return inventory(new LogPosition(applied.term(), applied.index() + 1), List.of());
   }
 
-  /** Whether this hold has ended, as far as the catalog remembers. */
+  /**
+   * Returns whether this hold has ended. A hold from before the prune horizon always counts as
+   * ended.
+   */
   boolean hasEnded(UUID holdId) {
     return HoldRules.hasEnded(inventory(applied, new ArrayList<>()), holdId);
   }

@@ -22,7 +22,10 @@ import toystore.db.storage.Sql;
 import toystore.internal.id.Uuids;
 import toystore.replica.RecordTable;
 
-/** The SQL of the catalog's products, open holds and times. */
+/**
+ * The SQL for the catalog's tables of products and open holds, and for the table {@code log_time},
+ * whose single row has the time of the Raft log and other global values.
+ */
 public final class CatalogTables {
   public static final Migrations MIGRATIONS =
       new Migrations(
@@ -106,7 +109,10 @@ public final class CatalogTables {
         transaction, rows.stream().map(row -> new CheckedProduct(row, checksumOf(row))).toList());
   }
 
-  /** Gives checksums to the products that an older release wrote, and returns their number. */
+  /**
+   * Adds checksums to the product rows that an older release wrote, and returns the number of these
+   * rows.
+   */
   static int addChecksums(Connection transaction) throws SQLException {
     List<ProductRow> old = CheckedRow.select(PRODUCTS, transaction, "WHERE checksum IS NULL");
     writeProducts(transaction, old);
@@ -146,7 +152,8 @@ public final class CatalogTables {
   /** All products in listing order. */
   static List<ProductRow> products(Connection connection) throws SQLException {
     List<ProductRow> rows = CheckedRow.select(PRODUCTS, connection, "ORDER BY position");
-    // With a damaged index of names, H2 adds a row instead of replacing it.
+    // A duplicate name reveals damage: if the index of names is damaged, a MERGE in H2 adds a
+    // second row instead of replacing the first.
     if (rows.stream().map(ProductRow::name).distinct().count() < rows.size()) {
       throw CheckedRow.damage("a product has two rows");
     }

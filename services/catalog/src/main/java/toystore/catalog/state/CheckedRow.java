@@ -15,14 +15,15 @@ import toystore.internal.codec.RecordCodec;
 import toystore.replica.RecordTable;
 
 /**
- * A row with a checksum of all its fields, because H2's pages have none.
+ * A table row together with a checksum of all its fields. H2's pages have no checksums, so H2 would
+ * not notice a damaged value.
  *
- * @param <R> the record in the other columns
+ * @param <R> the record that is stored in all columns except the checksum
  */
 interface CheckedRow<R extends Record> {
   R row();
 
-  /** Null if an older release wrote the row. */
+  /** Returns the stored checksum, or null if an older release wrote the row. */
   @Nullable Integer checksum();
 
   static int checksumOf(Record row) {
@@ -30,9 +31,9 @@ interface CheckedRow<R extends Record> {
   }
 
   /**
-   * Reads rows.
+   * Reads rows, and verifies their checksums.
    *
-   * @throws DamagedFileException if one is not as it was written
+   * @throws DamagedFileException if a row does not match its checksum or has invalid values
    */
   static <R extends Record, C extends Record & CheckedRow<R>> List<R> select(
       RecordTable<C> table, Connection connection, String clauses) throws SQLException {
@@ -49,7 +50,7 @@ interface CheckedRow<R extends Record> {
         | IllegalStateException
         | IllegalArgumentException
         | NoSuchElementException e) {
-      // The values of a row make no record.
+      // A row has values that cannot be converted, or that the record's constructor rejects.
       throw damage(String.valueOf(e.getMessage()));
     }
     return rows;

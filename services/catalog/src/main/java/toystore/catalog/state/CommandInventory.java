@@ -52,7 +52,11 @@ final class CommandInventory implements HoldRules.Inventory {
     this.log = log;
   }
 
-  /** The products that must be published before the command's answers are given. */
+  /**
+   * Returns the product states that the leader must publish before it sends the command's answers.
+   * To publish a state is to make it visible to all readers, including the caches of the front
+   * ends.
+   */
   Map<String, ProductRow> visible() {
     return visible;
   }

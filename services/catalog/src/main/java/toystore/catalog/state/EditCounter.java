@@ -5,7 +5,10 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import toystore.catalog.product.ProductRow;
 
-/** Remembers when each row last changed otherwise than by a sale. It is not stored. */
+/**
+ * Numbers the edits of products and pools, and remembers the number of each row's last edit. An
+ * <em>edit</em> is any change of a row other than by a sale. The numbers are kept only in memory.
+ */
 final class EditCounter {
   private long[] byPlace = new long[0];
   private long count;
@@ -29,7 +32,10 @@ final class EditCounter {
     return count;
   }
 
-  /** Whether a reader who has seen this count can have rows that no longer exist. */
+  /**
+   * Returns whether all rows were replaced after the counter had the value {@code seen}. A reader
+   * that last read at this value may have rows that no longer exist, and must read all rows again.
+   */
   boolean wasClearedAfter(long seen) {
     return seen < clearedAt;
   }

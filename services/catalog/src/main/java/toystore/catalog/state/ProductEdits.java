@@ -38,7 +38,10 @@ import toystore.protocol.api.RestockPolicy;
 
 /** Applies the changes of products that people request, and records who requested them. */
 final class ProductEdits {
-  /** How many requests are remembered in memory. Older ones are looked up in H2. */
+  /**
+   * The number of requests whose ids are kept in memory, so that a repeated request is recognized.
+   * Older requests are looked up in H2.
+   */
   static final int REMEMBERED = 10_000;
 
   private static final int ROWS_PER_READ = 1_000;
@@ -53,7 +56,8 @@ final class ProductEdits {
   private long nextNumber;
 
   /**
-   * Deletes the rows that an unfinished install left in the file, and loads the latest requests.
+   * Deletes the changes that an unfinished state transfer from another replica left in the H2 file,
+   * and loads the latest requests.
    */
   ProductEdits(Database database, LogPosition applied) {
     this.database = database;
@@ -64,7 +68,11 @@ final class ProductEdits {
     adoptUpTo(last);
   }
 
-  /** Takes over the next changes up to a number. H2 must contain them. */
+  /**
+   * Reads the changes after {@link #lastNumber} up to the number {@code last} from H2, and
+   * remembers their requests. New changes are then numbered from {@code last + 1} on. H2 must
+   * already contain the changes.
+   */
   void adoptUpTo(long last) {
     while (lastNumber() < last) {
       List<ProductChangeRow> rows =
@@ -105,7 +113,8 @@ final class ProductEdits {
   /**
    * Makes all changes of a request, or none if one of them is impossible.
    *
-   * @param upgraded false while older replicas may run, which know only the requests in memory
+   * @param upgraded false while replicas of an older release may run. They recognize a repeated
+   *     request only if its id is still in memory, so this replica must not look it up in H2 either
    */
   CatalogCommand.Result apply(
       ProductTable products,
@@ -121,7 +130,7 @@ final class ProductEdits {
       return repeated(products, edit, earlier);
     }
     Map<String, ProductRow> changed = new LinkedHashMap<>();
-    // The new products, by ProductName#ignoringCase of their names.
+    // The names of the products that this request adds, keyed by ProductName.ignoringCase.
     Map<String, String> added = new HashMap<>();
     List<ProductChangeRow> rows = new ArrayList<>();
     SetupRules rules = new SetupRules(products, changed);
@@ -156,7 +165,8 @@ final class ProductEdits {
       if (setup != null) {
         setup = edit.judged() ? Setups.withDefaultClose(after.saleSetup(), setup) : setup;
         after = rules.apply(after, setup, requireNonNullElse(edit.wallMs(), edit.timeMs()));
-        // A product that leaves its pools may refill itself again.
+        // Set the requested restock policy again. Refills are forced off while a product uses
+        // pools, and the new setup may have removed its pools.
         after = after.withRules(change.restock(), null);
       }
       if (before == null) {
@@ -198,7 +208,8 @@ final class ProductEdits {
         return CatalogCommand.Result.refused(
             new ApiProblem(400, risk.message(), risk.name(), null), null);
       }
-      // The change of a pool can bring a risk for a product that the request does not name.
+      // The change of a pool can cause a risk for a product that the request does not change. Such
+      // a risk is accepted if the user allows overselling for one of the product's pools.
       boolean isAccepted =
           changed.containsKey(risk.name())
               ? !isGuarded(edit, risk.name())
@@ -286,7 +297,10 @@ final class ProductEdits {
         changes);
   }
 
-  /** Records whether a product refills, if no request has set this. */
+  /**
+   * Adds an entry with a product's restock policy to the change history. This is for a policy that
+   * the first import or an upgrade has set, and not a person's request.
+   */
   void addRule(
       ProductRow row,
       String user,
@@ -303,7 +317,11 @@ final class ProductEdits {
     add(List.of(new ProductChangeRow(position.index(), id, recorded)), changes);
   }
 
-  /** The refusal of a change that does not fit the present stock or its use, or null. */
+  /**
+   * Returns a refusal if a change conflicts with the current state, or null. A change conflicts if
+   * it retires a pool that a product still uses, expects another version, or removes more units
+   * than are on hand.
+   */
   private static CatalogCommand.@Nullable Result conflict(
       ProductRow product, ProductChanges.Change change, SetupRules rules) {
     if (product.pool() && change.action() == ProductChanges.Action.RETIRE) {
@@ -346,7 +364,10 @@ final class ProductEdits {
         problem(409, "'" + change.name() + "' " + fact, change), reason);
   }
 
-  /** Why a change of a known product or pool is impossible, or null. */
+  /**
+   * Returns the reason why a change of an existing product or pool is impossible, or null if it is
+   * possible.
+   */
   private static @Nullable ApiProblem problem(ProductRow row, ProductChanges.Change change) {
     if (!change.action().adds()) {
       if (!row.retired()) {
@@ -376,7 +397,10 @@ final class ProductEdits {
     return row.retired() ? null : problem(409, named + " exists", change);
   }
 
-  /** Why a change with an unknown name is impossible, or null. */
+  /**
+   * Returns the reason why a change is impossible for a name that the catalog does not have, or
+   * null if the change can add this name.
+   */
   private static @Nullable ApiProblem problemOfNew(
       ProductTable products, Map<String, String> added, ProductChanges.Change change) {
     if (products.size() + added.size() >= ProductCsv.MAX_PRODUCTS) {
@@ -404,7 +428,10 @@ final class ProductEdits {
         .firstRow(position);
   }
 
-  /** Why a new product cannot have its name, or null. */
+  /**
+   * Returns a problem if a new name differs only in letter case from a name in the catalog or in
+   * the same request, or null.
+   */
   private static @Nullable ApiProblem sameButForCase(
       ProductTable products, Map<String, String> added, ProductChanges.Change change) {
     String inRequest = added.get(ProductName.ignoringCase(change.name()));
@@ -446,7 +473,8 @@ final class ProductEdits {
     Integer earlier = requests.get(id);
     if (earlier == null && upgraded && requests.size() >= REMEMBERED) {
       for (ProductChangeRow row : database.readForLog(c -> ProductChangeTable.ofRequest(c, id))) {
-        // An install in progress can have written changes that later entries make.
+        // A running state transfer from another replica can have written changes of log entries
+        // that this replica has not applied yet. Ignore these changes.
         if (row.recorded().number() < nextNumber) {
           earlier = checksum(requireNonNullElse(earlier, 0), row.recorded().change());
         }

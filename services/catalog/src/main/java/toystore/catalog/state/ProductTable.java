@@ -30,7 +30,10 @@ import toystore.productfile.NameAppearance;
  * does not depend on the number of products.
  */
 final class ProductTable implements SetupRules.Rows {
-  /** Chooses among similar names, so that the order in which a start reads them does not count. */
+  /**
+   * Chooses the alphabetically first of two names that have the same map key. So the maps do not
+   * depend on the order in which the rows were loaded.
+   */
   private static final BinaryOperator<String> FIRST =
       BinaryOperator.minBy(Comparator.<String>naturalOrder());
 
@@ -39,7 +42,10 @@ final class ProductTable implements SetupRules.Rows {
   /** Maps {@link ProductName#ignoringCase} of each name to the name. */
   private final Map<String, String> names = new HashMap<>();
 
-  /** Likewise for {@link NameAppearance#ignoringCase}, for the few names in which it differs. */
+  /**
+   * Maps {@link NameAppearance#ignoringCase} of a name to the name. It contains only the few names
+   * that {@link NameAppearance} changes, because they have invisible or lookalike characters.
+   */
   private final Map<String, String> oddNames = new HashMap<>();
 
   private final NavigableMap<Integer, ProductRow> byPosition = new TreeMap<>();
@@ -109,7 +115,10 @@ final class ProductTable implements SetupRules.Rows {
     return schedule;
   }
 
-  /** Returns the name of a product that looks like this name in any letter case, or null. */
+  /**
+   * Returns the name of a product or pool that looks the same as this name to a person, ignoring
+   * letter case, or null if there is none.
+   */
   @Nullable String lookalike(String name) {
     String look = NameAppearance.ignoringCase(name);
     return names.getOrDefault(look, oddNames.get(look));
@@ -131,7 +140,7 @@ final class ProductTable implements SetupRules.Rows {
     return canonicalNames;
   }
 
-  /** The {@link CatalogSize} of all rows. */
+  /** Returns the estimated size of all rows in bytes, as {@link CatalogSize} computes it. */
   long bytes() {
     return bytes;
   }
@@ -160,7 +169,8 @@ final class ProductTable implements SetupRules.Rows {
   }
 
   /**
-   * The products after a place in listing order, at most {@code limit}. Includes retired products.
+   * Returns at most {@code limit} products and pools in listing order, beginning after the given
+   * listing position. Includes retired rows.
    */
   List<ProductRow> after(int place, int limit) {
     return byPosition.tailMap(place, false).values().stream().limit(limit).toList();

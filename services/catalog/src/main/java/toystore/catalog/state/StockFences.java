@@ -12,10 +12,9 @@ import toystore.internal.message.MessageCodec;
 import toystore.internal.stored.catalog.Stock;
 
 /**
- * The stock of this catalog at the latest fences. Each replica keeps a copy of its stock at the
- * same log indexes, so that the replicas can be compared while purchases continue.
- *
- * <p>A fence is a log entry that changes nothing.
+ * Keeps copies of this catalog's stock at the latest fences. A <em>fence</em> is an entry of the
+ * Raft log that changes nothing. Each replica copies its stock when it applies a fence, so that the
+ * replicas can be compared at the same log index while purchases continue.
  */
 final class StockFences {
   /** How many fences are kept. A comparison takes only seconds. */

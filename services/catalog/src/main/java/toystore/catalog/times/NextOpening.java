@@ -6,11 +6,15 @@ import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 
 /**
- * Tells the front ends when there is time for a rehearsal (docs/internals/design/opening.md).
- * Thread-safe.
+ * Tells the front ends how long it is until the next sale opens, so that they can run a rehearsal
+ * first. A <em>rehearsal</em> is simulated load that warms up the JIT compiler while the store is
+ * idle (docs/internals/design/opening.md). Thread-safe.
  */
 public final class NextOpening {
-  /** A store that logs more entries in a second is selling, at whichever front end. */
+  /**
+   * The most Raft log entries per second at which the store is still considered idle. A higher rate
+   * means that the store is selling, possibly through another front end than the one that asks.
+   */
   private static final int IDLE_ENTRIES = 8;
 
   private static final long LOOK_MS = 1_000;
@@ -23,8 +27,11 @@ public final class NextOpening {
   private boolean idle;
 
   /**
-   * @param openingUpTo the time of the next opening, if that is not after the given time
-   * @param lead openings that are further away do not count
+   * Creates an instance that reports only the openings in the near future.
+   *
+   * @param openingUpTo returns the time of the next opening, or empty if no sale opens at or before
+   *     the given time
+   * @param lead how far to look ahead; later openings are ignored
    */
   public NextOpening(
       LongFunction<OptionalLong> openingUpTo, LongSupplier appliedIndex, Duration lead) {
@@ -33,7 +40,10 @@ public final class NextOpening {
     this.leadMs = lead.toMillis();
   }
 
-  /** The time until the next opening, or 0 if none is near or the store is selling. */
+  /**
+   * Returns the milliseconds until the next opening. Returns 0 if no sale opens within the lead
+   * time, or if the store is not idle.
+   */
   public synchronized long idleMs(long nowMs) {
     if (Math.abs(nowMs - lookedMs) >= LOOK_MS) {
       long index = appliedIndex.getAsLong();
@@ -44,7 +54,9 @@ public final class NextOpening {
     return idle ? untilMs(nowMs) : 0;
   }
 
-  /** The time until the next opening, or 0 if none is near. */
+  /**
+   * Returns the milliseconds until the next opening, or 0 if no sale opens within the lead time.
+   */
   public long untilMs(long nowMs) {
     return Math.max(0, openingUpTo.apply(nowMs + leadMs).orElse(nowMs) - nowMs);
   }

@@ -9,14 +9,17 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import toystore.internal.stored.catalog.SaleSetup;
 
-/** The openings and closes that the log has not passed yet, earliest first. */
+/**
+ * The next opening or close of the sale of each product and pool, earliest first. A time stays in
+ * the schedule until a command of the Raft log has opened or closed that sale.
+ */
 public final class SaleSchedule {
   private record Due(long timeMs, String name) {}
 
   private final NavigableSet<Due> due =
       new TreeSet<>(Comparator.comparingLong(Due::timeMs).thenComparing(Due::name));
 
-  /** Notes the new setup of a row. */
+  /** Updates the schedule after the sale setup of a product or pool has changed. */
   public void put(String name, SaleSetup before, SaleSetup after) {
     Long was = Setups.dueMs(before);
     Long next = Setups.dueMs(after);
@@ -31,7 +34,10 @@ public final class SaleSchedule {
     }
   }
 
-  /** The first time up to {@code wallMs} at which one of the accepted rows is due. */
+  /**
+   * Returns the earliest scheduled time, at or before {@code wallMs}, of a product or pool whose
+   * name passes the predicate. Returns empty if there is no such time.
+   */
   public OptionalLong first(long wallMs, Predicate<String> accepted) {
     return due.stream()
         .takeWhile(next -> next.timeMs() <= wallMs)
@@ -44,7 +50,10 @@ public final class SaleSchedule {
     return !due.isEmpty() && due.first().timeMs() <= wallMs;
   }
 
-  /** The names of the first rows whose time has come, at most {@code limit}. */
+  /**
+   * Returns the names of at most {@code limit} products and pools whose opening or close is due at
+   * {@code wallMs}, earliest first.
+   */
   public List<String> due(long wallMs, int limit) {
     return due.stream()
         .takeWhile(next -> next.timeMs() <= wallMs)

@@ -10,21 +10,37 @@ import toystore.protocol.api.CallOffState;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.SaleState;
 
-/** How a {@link SaleSetup} changes: by a request, and as time passes. */
+/**
+ * Computes the new {@link SaleSetup} of a product or pool after a requested change, or after a sale
+ * time has passed. A sale setup has the pools, sale times, queue and description.
+ */
 public final class Setups {
 
-  /** The setup of a pool that only the journal knows. Removing its close opens it. */
+  /**
+   * The setup of a pool that the journal refers to but that the catalog did not have, for example
+   * after a restore. The pool is closed. A seller opens it by setting {@code closes_at} to {@code
+   * none}.
+   */
   public static final SaleSetup UNKNOWN_POOL = withState(newPool(false), true, true, null);
 
   private Setups() {}
 
-  /** The setup of a new pool. See {@link SaleSetup} for the parameter. */
+  /**
+   * Returns the setup of a new pool.
+   *
+   * @param yieldsToEvenings whether the pool refuses to admit tickets that have an evening, unless
+   *     the seller makes the pool a door; see {@link SaleSetup}
+   */
   public static SaleSetup newPool(boolean yieldsToEvenings) {
     return new SaleSetup(
         true, List.of(), null, null, true, false, false, 0, 0, null, null, null, yieldsToEvenings);
   }
 
-  /** The setup in a first import, in which the product and each of its pools have version 1. */
+  /**
+   * Returns the setup of a product or pool in the catalog's first import. Every imported row has
+   * version 1, and clients see the sum of a product's version and the versions of its pools. So the
+   * product gets a version offset of -1 for each pool, which makes this sum 1.
+   */
   public static SaleSetup first(boolean pool, @Nullable SetupChange given, long wallMs) {
     SaleSetup setup =
         changed(
@@ -36,9 +52,9 @@ public final class Setups {
   }
 
   /**
-   * Sets the times, the queue, the pace and the description that a change gives. Only a new time is
-   * compared with the clock, so that a clock which went back undoes nothing when a request repeats
-   * the stored time.
+   * Returns the setup with the times, the queue, the pace and the description that a change sets.
+   * Only a time that differs from the stored time is compared with the wall clock. So a request
+   * that repeats the stored time cannot undo an opening or a close, even if the clock was set back.
    */
   public static SaleSetup changed(SaleSetup setup, SetupChange change, long wallMs) {
     Long opens = time(setup.opensAtMs(), change.opensAtMs());
@@ -68,8 +84,9 @@ public final class Setups {
   }
 
   /**
-   * See {@link SetupChange#withDefaultClose}. A pool that a call-off or a restore has closed gets
-   * no new close, because that would open it.
+   * Returns the change with the default closing time of an evening added, if it needs one ({@link
+   * SetupChange#withDefaultClose}). A pool that a call-off or a restore has closed gets no default,
+   * because a new closing time would open the pool again.
    */
   public static SetupChange withDefaultClose(SaleSetup setup, SetupChange change) {
     return setup.calledOff() != null || (setup.closed() && setup.closesAtMs() == null)
@@ -78,8 +95,11 @@ public final class Setups {
   }
 
   /**
-   * The setup of a pool that a call-off has closed, with this mark. It loses an opening that is not
-   * before the close.
+   * Returns the setup of a pool that a call-off has closed. A pool that is not closed yet closes at
+   * {@code wallMs}, and its opening time is removed unless it is before {@code wallMs}.
+   *
+   * @param state the progress of the call-off, or null to leave the pool closed without marking it
+   *     as called off
    */
   public static SaleSetup calledOff(SaleSetup setup, @Nullable CallOffState state, long wallMs) {
     Long opens = hasPassed(setup.opensAtMs(), wallMs - 1) ? null : SetupChange.NO_TIME;
@@ -95,12 +115,18 @@ public final class Setups {
     return given == SetupChange.NO_TIME ? null : given;
   }
 
-  /** The time at which the clock changes this setup next, or null if it never does. */
+  /**
+   * Returns the time of the next opening or close that is still to happen, or null if there is
+   * none.
+   */
   static @Nullable Long dueMs(SaleSetup setup) {
     return !setup.opened() ? setup.opensAtMs() : setup.closed() ? null : setup.closesAtMs();
   }
 
-  /** The setup once the clock has shown this time. It undoes nothing. */
+  /**
+   * Returns the setup after the wall clock has reached this time. An opening or a close that has
+   * already happened is never undone, even for an earlier time.
+   */
   public static SaleSetup at(SaleSetup setup, long wallMs) {
     return withState(
         setup,

@@ -1,4 +1,4 @@
-/** Sale times: how they pass, and which opening or close comes next. */
+/** Sale times: how sales open and close as time passes, and which opening or close comes next. */
 @NullMarked
 package toystore.catalog.times;
 
