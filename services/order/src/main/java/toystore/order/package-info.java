@@ -1,4 +1,7 @@
-/** The process of an order replica, which puts the log and the features together. */
+/**
+ * The process of an order replica, which assembles the replicated state, the features and the
+ * endpoints.
+ */
 @NullMarked
 package toystore.order;
 

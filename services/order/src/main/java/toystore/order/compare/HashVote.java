@@ -95,9 +95,9 @@ final class HashVote {
   }
 
   /**
-   * Returns the highest count of orders or records that both this replica and a majority's worth of
-   * other replicas have reached. If fewer replicas have answered, all of them must have reached the
-   * count.
+   * Returns the highest count of orders or records that this replica and at least {@code majority}
+   * other replicas have reached. If fewer replicas have answered, returns the highest count that
+   * this replica and all of them have reached.
    */
   private static long reached(
       OrderHead own, List<OrderHead> heads, int majority, ToLongFunction<OrderHead> count) {

@@ -47,8 +47,9 @@ public final class Journal {
   private static final int FILTER_BITS = 1 << 20;
 
   /**
-   * The number of stored values from which the filter {@link #mayHaveValue} is disabled. The
-   * constructor reads at most this many names, and a disabled filter lets every lookup through.
+   * The limit for the filter {@link #mayHaveValue}. The constructor reads at most this many names
+   * of values from H2. If it reaches the limit, the filter is disabled and lets every lookup
+   * through.
    */
   private static final int MAX_FILTERED = 50_000;
 

@@ -103,8 +103,8 @@ public interface JournalBook {
    * it.
    *
    * <p>Both methods leave out a loss that was accepted before the store reached {@link
-   * FeatureLevel#SAFE_RESCUES}. The operator had to deal with such a loss by hand. A shop reacts to
-   * a listed loss by repeating its refunds, so it would pay them twice.
+   * FeatureLevel#SAFE_RESCUES}. The operator had to deal with such a loss by hand. If it were
+   * listed, a shop that repeats the refunds of each listed loss would pay those refunds twice.
    */
   default List<Loss> losses() {
     long listedFrom =

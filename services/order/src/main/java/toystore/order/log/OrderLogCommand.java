@@ -177,7 +177,8 @@ public sealed interface OrderLogCommand extends CborRecord {
    * Decides requests about checkouts, and expires reservations. The result is a list with one
    * {@link toystore.internal.message.checkout.CheckoutAnswer} for each step.
    *
-   * @param due the numbers of checkouts whose deadline has probably passed
+   * @param steps the requests to decide, one step for each request
+   * @param due the numbers of the checkouts whose deadline has probably passed
    */
   @CborTag(8)
   record Sell(long timeMs, long wallMs, List<CheckoutStep> steps, List<Long> due)

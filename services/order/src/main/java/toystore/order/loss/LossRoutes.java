@@ -10,7 +10,9 @@ import toystore.order.log.leader.OrderProposer;
 import toystore.replica.Replica;
 
 /**
- * The endpoints with which toyctl stops the sales of a store that has gone back, or resumes them.
+ * The endpoints with which toyctl reports that the store was rolled back, which stops sales, or
+ * that an operator accepts the loss, which resumes sales. A rollback means that the store lacks
+ * changes that its backups contain.
  */
 public record LossRoutes(Replica<OrderLog> replica, OrderProposer proposer, Duration timeout) {
   private static final System.Logger LOG = System.getLogger(LossRoutes.class.getName());

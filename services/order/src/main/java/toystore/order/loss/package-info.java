@@ -1,4 +1,7 @@
-/** The stop of sales in a store that lacks sales which its backups have. */
+/**
+ * The endpoints that stop and resume sales after a rollback, that is, when the store lacks sales
+ * that its backups contain.
+ */
 @NullMarked
 package toystore.order.loss;
 

@@ -13,13 +13,16 @@ import toystore.node.failure.OverloadedException;
 
 /** The result of waiting for a future: its value, or the reason why there is none. */
 sealed interface AwaitedResult<T> {
-  /** The reason that clients read if a purchase is not decided in time. */
+  /** The reason that clients are given if a purchase is not decided before its deadline. */
   String DEADLINE_PASSED = "the deadline passed";
 
   record Value<T>(T value) implements AwaitedResult<T> {}
 
   record Failure<T>(Throwable cause) implements AwaitedResult<T> {
-    /** A failure with its original cause, without the {@link CompletionException} around it. */
+    /**
+     * Creates a failure from an exception, and unwraps a {@link CompletionException} to get the
+     * original cause.
+     */
     static <T> Failure<T> of(Throwable e) {
       return new Failure<>(
           e instanceof CompletionException && e.getCause() != null ? e.getCause() : e);

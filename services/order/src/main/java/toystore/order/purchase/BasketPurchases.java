@@ -10,10 +10,16 @@ import toystore.internal.time.Deadline;
 import toystore.order.log.leader.BatchDecider;
 import toystore.protocol.api.Basket;
 
-/** Decides purchases of products with pools or sale times, each as a basket of one line. */
+/**
+ * Decides purchases of products that use pools or have sale times. It passes each purchase to the
+ * checkout service as a basket with one line.
+ */
 record BasketPurchases(BatchDecider<CheckoutRequest, CheckoutAnswer> baskets) {
 
-  /** Returns one answer for each purchase. A refusal may have missed an order with the same id. */
+  /**
+   * Returns one answer for each purchase. A refusal is not final yet: an earlier attempt with the
+   * same order id may have become an order, so the caller must check for such an order.
+   */
   List<PurchaseRequest.Answer> buy(List<PurchaseRequest> purchases, Deadline deadline) {
     List<CheckoutRequest> requests =
         purchases.stream()

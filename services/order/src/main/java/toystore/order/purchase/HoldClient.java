@@ -20,17 +20,22 @@ import toystore.replica.LogClock;
 import toystore.settings.BatchSettings;
 
 /**
- * Asks the catalog for holds, and reports their outcomes: a hold is settled if an order refers to
- * it, and released if no order can ever refer to it. An outcome is sent with the next batch of
- * holds, or alone if no batch is sent within 100 to 200 ms.
+ * Asks the catalog for holds, and reports their outcomes to the catalog. A hold is <i>settled</i>
+ * if an order refers to it, and <i>released</i> if no order can ever refer to it. An outcome is
+ * sent with the next batch of hold requests, or on its own if no batch is sent within 100 to 200
+ * ms.
  *
- * <p>An outcome that cannot be delivered by the deadline is dropped. Its hold becomes doubtful, and
- * the catalog asks the order log to resolve it (step 7 of a purchase).
+ * <p>An outcome that cannot be delivered by the deadline is dropped. The catalog later notices that
+ * the hold is still open, and asks the order leader for its outcome (step 7 in
+ * docs/internals/design/purchase.md).
  */
 public final class HoldClient implements HoldIds, AutoCloseable {
   private static final Duration OUTCOME_PERIOD = Duration.ofMillis(100);
 
-  /** Each outcome wakes the timer, so it need not look by itself. */
+  /**
+   * The timer's interval while there are no outcomes to send. It can be long, because each new
+   * outcome wakes the timer.
+   */
   private static final Duration REST = Duration.ofHours(1);
 
   /** Maximum number of outcomes of each kind that are kept while the catalog is unreachable. */
@@ -38,7 +43,10 @@ public final class HoldClient implements HoldIds, AutoCloseable {
 
   private final LeaderClient catalog;
 
-  /** Estimates the time of the catalog's log from the times in the answers of the catalog. */
+  /**
+   * Estimates the time on the clock of the catalog's Raft log, from the times in the catalog's
+   * answers.
+   */
   private final LogClock catalogClock = new LogClock();
 
   private final TimeOrderedIds holdIds = new TimeOrderedIds();
@@ -46,7 +54,9 @@ public final class HoldClient implements HoldIds, AutoCloseable {
   private final Batcher<DeadlineItem<Hold>, Hold.Answer> holds;
   private final RestingTimer timer;
 
-  /** Whether a batch of holds has taken outcomes since the last run of the timer. */
+  /**
+   * Whether a batch of hold requests has carried outcomes to the catalog since the timer last ran.
+   */
   private final AtomicBoolean carried = new AtomicBoolean();
 
   private final Object lock = new Object();
@@ -75,7 +85,7 @@ public final class HoldClient implements HoldIds, AutoCloseable {
 
   /**
    * Asks the catalog to hold stock. The calling thread sends the request itself if fewer than two
-   * batches are under way. A hold that was not sent by the deadline is not sent any more.
+   * batches are in flight. A hold request that is still queued at the deadline is never sent.
    *
    * @return one answer for each hold, in order
    */
@@ -84,8 +94,8 @@ public final class HoldClient implements HoldIds, AutoCloseable {
   }
 
   /**
-   * Asks the catalog for the time of its log, unless the catalog has answered any request before.
-   * Call this method before {@link #newHoldId}.
+   * Asks the catalog for the time of its Raft log, unless an earlier answer has already supplied
+   * that time. Call this method before {@link #newHoldId}.
    */
   @Override
   public void learnCatalogTime(Deadline deadline) throws IOException {
@@ -95,12 +105,14 @@ public final class HoldClient implements HoldIds, AutoCloseable {
   }
 
   /**
-   * A new hold id. It contains the estimated time of the catalog's log, because this time
-   * determines when the catalog deletes the ended hold. If the id contained the time of a wall
-   * clock that is ahead, the catalog would keep the ended hold for too long. If the wall clock were
-   * behind, the catalog would treat the new hold as already ended.
+   * Returns a new hold id, which contains the estimated time of the catalog's Raft log.
    *
-   * @throws IllegalStateException if the time of the catalog's log is not known yet
+   * <p>The catalog remembers a hold for some time after it is settled or released, and uses the
+   * time in the id to decide when to forget it. A wall clock would not do for this. If the wall
+   * clock were ahead, the catalog would remember the hold for too long. If it were behind, the
+   * catalog would treat the new hold as an old hold that has already ended.
+   *
+   * @throws IllegalStateException if the time of the catalog's Raft log is not known yet
    */
   @Override
   public UUID newHoldId() {
@@ -154,18 +166,24 @@ public final class HoldClient implements HoldIds, AutoCloseable {
     try {
       return post(new Hold.Batch(DeadlineItem.items(batch), outcomes), DeadlineItem.latest(batch));
     } catch (IOException | RuntimeException e) {
-      // Send the outcomes again with a later call. The deadline of the holds may have been too
-      // short for this call. It is harmless if the catalog gets an outcome twice.
+      // Queue the outcomes again for a later call. This call may have failed only because the
+      // deadline of its hold requests was short. It is harmless if the catalog gets an outcome
+      // twice.
       outcomes.settled().forEach(this::reportSettled);
       outcomes.released().forEach(this::reportReleased);
       throw e;
     }
   }
 
-  /** One run of the timer. */
+  /**
+   * Sends the queued outcomes in a request of their own, unless batches of hold requests are
+   * carrying outcomes anyway. The timer calls this method. Returns false if there was nothing to
+   * do.
+   */
   boolean sendOutcomes() {
     if (carried.getAndSet(false)) {
-      // The next batch will probably take these too, which saves an entry in the catalog's log.
+      // A batch has just carried outcomes, so the next batch will probably carry the queued
+      // outcomes too. Waiting for it saves an entry in the catalog's Raft log.
       return true;
     }
     Hold.Report outcomes = takeOutcomes();

@@ -15,9 +15,9 @@ import toystore.order.log.OrderNumbering;
 import toystore.order.log.leader.OrderProposer;
 
 /**
- * Places orders for purchases that already have a hold (steps 4 to 6 of a purchase in
- * docs/internals/design/purchase.md): proposes the purchases to the log, and reports to the catalog
- * what became of each hold.
+ * Places orders for purchases that already have a hold. It proposes the purchases to the Raft log,
+ * and reports the outcome of each hold to the catalog. These are steps 4 to 6 in
+ * docs/internals/design/purchase.md, to which the step numbers below refer.
  */
 final class OrderPlacement {
   private final OrderProposer proposer;
@@ -37,11 +37,13 @@ final class OrderPlacement {
   }
 
   /**
-   * Proposes the purchases of a batch as one entry of the log, and answers the purchases that the
-   * log decides.
+   * Proposes the purchases of a batch as one Raft log entry, and completes the answer of each
+   * purchase that this entry decides.
    *
-   * @param askedAtMs a time that the log had reached before this leader asked for the holds
-   * @param again receives the purchases whose hold was released (step 5)
+   * @param askedAtMs a time that the Raft log's clock had reached before this leader asked for the
+   *     holds
+   * @param again receives the purchases that need another attempt with a new hold, because their
+   *     hold was released before the entry was applied (step 5)
    */
   void place(
       List<PurchaseWithHold> batch,
@@ -61,8 +63,9 @@ final class OrderPlacement {
         case AwaitedResult.Failure<List<OrderLogCommand.Outcome>> failure when isUndecided ->
             endOnceDecided(held, i, outcomes);
         case AwaitedResult.Failure<List<OrderLogCommand.Outcome>> failure -> {
-          // Unless the entry was not appended, it is unknown whether an order refers to the hold.
-          // The catalog then asks for the outcome (step 7).
+          // A NotLeaderException means that the entry was not appended, so the hold can be
+          // released. After any other failure, an order may or may not refer to the hold. Report
+          // nothing then: the catalog asks for the outcome later (step 7).
           if (failure.cause() instanceof NotLeaderException) {
             catalog.reportReleased(held.holdId());
           }
@@ -81,10 +84,10 @@ final class OrderPlacement {
   }
 
   /**
-   * Keeps a purchase pending after the deadline of its request, until the log has decided its
-   * entry. Requests that repeat the purchase wait for the same answer. Otherwise, the leader would
-   * request a second hold for the same purchase. The catalog could refuse this hold for lack of
-   * stock, although the pending entry later becomes an order.
+   * Keeps a purchase pending after the deadline of its request, until its Raft log entry has been
+   * applied or has failed. Requests that repeat the purchase wait for the same answer. Otherwise,
+   * the leader would request a second hold for the same purchase. The catalog could refuse that
+   * hold for lack of stock, although the pending entry later becomes an order.
    */
   private void endOnceDecided(
       PurchaseWithHold held, int index, CompletableFuture<List<OrderLogCommand.Outcome>> outcomes) {
@@ -110,10 +113,11 @@ final class OrderPlacement {
   }
 
   /**
-   * Reports the outcome of the hold to the catalog (step 6).
+   * Reports the outcome of the hold to the catalog (step 6), and returns the answer to the
+   * purchase.
    *
-   * @return the answer to the purchase, or null if the hold was released because this leader was
-   *     slow
+   * @return the answer, or null if the purchase needs a new hold. Usually this leader was then so
+   *     slow that the hold had been released before the entry was applied
    */
   private PurchaseRequest.@Nullable Answer answerAndReport(
       PurchaseWithHold held, OrderLogCommand.Outcome outcome) {

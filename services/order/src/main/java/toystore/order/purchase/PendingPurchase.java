@@ -8,7 +8,10 @@ final class PendingPurchase {
   private final PurchaseRequest purchase;
   private final CompletableFuture<PurchaseRequest.Answer> answer = new CompletableFuture<>();
 
-  /** Used only by the thread that decides the purchase. */
+  /**
+   * Whether this purchase stays pending after the deadline of its request. Only the thread that
+   * decides the purchase uses this field.
+   */
   private boolean outlivesRequest;
 
   PendingPurchase(PurchaseRequest purchase) {
@@ -32,7 +35,10 @@ final class PendingPurchase {
     return outlivesRequest;
   }
 
-  /** The answer to a request that joined this purchase because it has the same order id. */
+  /**
+   * Returns the answer for a second request with the same order id, which waits for this purchase
+   * instead of starting its own.
+   */
   CompletableFuture<PurchaseRequest.Answer> answerTo(PurchaseRequest joining) {
     return answer.thenApply(first -> answerTo(joining, first));
   }

@@ -16,7 +16,10 @@ import toystore.order.log.leader.OrderProposer;
 import toystore.order.token.ClientKeys;
 import toystore.replica.Replica;
 
-/** The endpoints of the order leader for purchases and their doubtful holds. */
+/**
+ * The order leader's endpoints for purchases, and for the catalog's questions about holds whose
+ * outcome it has not learned.
+ */
 public record PurchaseRoutes(
     Replica<OrderLog> replica,
     ClientKeys keys,
@@ -47,7 +50,11 @@ public record PurchaseRoutes(
             .toList());
   }
 
-  /** A purchase without a customer does not repeat one that had a customer. */
+  /**
+   * Turns a replayed answer into {@code OrderIdReused} if the existing order has a customer. The
+   * purchases on this route have no customer, so such a purchase is a different request that reuses
+   * the idempotency key, and not a retry.
+   */
   private PurchaseRequest.Answer unlessBoughtByCustomer(PurchaseRequest.Answer answer) {
     return answer instanceof PurchaseRequest.Placed placed
             && placed.replayed()

@@ -29,7 +29,8 @@ import toystore.order.log.leader.OrderProposer;
 import toystore.order.log.table.OrderLookup;
 
 /**
- * Decides purchases while this replica leads. The comments refer to the steps of a purchase in
+ * Decides purchases while this replica is the leader: it asks the catalog for holds, and proposes
+ * the orders to the Raft log. The step numbers in the comments refer to
  * docs/internals/design/purchase.md.
  *
  * <p>If a step fails, the purchase stays undecided. The catalog later asks whether an order refers
@@ -41,10 +42,14 @@ public final class PurchaseService
 
   private static final Duration FIRST_PAUSE = Duration.ofMillis(5);
 
-  /** The pause between attempts doubles up to 320 ms. */
+  /** How often the pause between attempts doubles. The longest pause is 320 ms. */
   private static final int MAX_DOUBLINGS = 6;
 
-  /** The front end repeats such a purchase, so that it does not delay its batch. */
+  /**
+   * The answer when the stock is short only because other undecided purchases hold units. The front
+   * end retries the purchase. The leader does not retry it, because that would delay the other
+   * answers of the batch.
+   */
   private static final PurchaseRequest.Answer CONTENDED =
       new PurchaseRequest.Undecided("purchases in progress hold the last units");
 
@@ -137,8 +142,9 @@ public final class PurchaseService
 
   /**
    * Pauses before another attempt, so that attempts that fail again and again do not keep a
-   * processor busy. There is no pause before the second attempt, because the first one may have
-   * failed only because the estimated time of the catalog's log was outdated.
+   * processor busy. There is no pause before the second attempt. The first attempt may have failed
+   * only because its hold id contained an outdated estimate of the catalog's time, and the
+   * catalog's answer has corrected that estimate.
    */
   private static void pauseBefore(int tries, Deadline deadline) throws InterruptedException {
     if (tries > 1) {
@@ -147,7 +153,7 @@ public final class PurchaseService
   }
 
   /**
-   * Steps 3 to 6 for a batch of purchases.
+   * Makes one attempt at a batch of purchases (steps 3 to 6).
    *
    * @return the purchases whose hold was released (step 5); they need another attempt with a new
    *     hold
@@ -164,8 +170,9 @@ public final class PurchaseService
       open.forEach(pending -> pending.answer().complete(undecided));
       return List.of();
     }
-    // This time is read before the holds are requested. So if one of the holds gets a tombstone,
-    // the tombstone has this time or a later one.
+    // Read the time of the Raft log before requesting the holds. If one of the holds later gets a
+    // tombstone, which forbids its use, the tombstone has this time or a later time. Old tombstones
+    // are deleted, so the replicas use this time to reject a purchase whose tombstone may be gone.
     long askedAtMs = proposer.reachedTimeMs();
     List<Hold> holds = open.stream().map(pending -> newHold(pending.purchase())).toList();
     long begun = System.nanoTime();
@@ -198,7 +205,9 @@ public final class PurchaseService
     placement.place(held, askedAtMs, again, deadline);
     buyAsBaskets(asBaskets, refused, deadline);
     refuse(refused, deadline);
-    // The front end repeats these, and they then get the id of their client.
+    // Do not retry a purchase whose order id has become invalid because each client now has its own
+    // idempotency keys. It stays undecided, so the front end repeats it, and ClientKeys then gives
+    // it the client's own order id.
     again.removeIf(pending -> proposer.isOutdated(pending.purchase().orderId()));
     return Collections.unmodifiableList(again);
   }
@@ -227,12 +236,13 @@ public final class PurchaseService
   }
 
   /**
-   * Refuses purchases for which the catalog holds no stock.
+   * Refuses the purchases for which the catalog granted no hold.
    *
-   * <p>A refusal is final, so no earlier entry under the same order id may become an order later.
-   * Such an entry could come from a request whose client stopped waiting. It cannot come from a
-   * purchase that this leader is still deciding, because a request with the same order id joins
-   * that purchase.
+   * <p>A refusal is final, so no earlier Raft log entry with the same order id may become an order
+   * afterwards. This method therefore waits for all earlier entries, and then looks for the order
+   * once more. Such an entry could come from a request whose client stopped waiting. It cannot come
+   * from a purchase that this leader is still deciding, because a request with the same order id
+   * waits for that purchase instead of starting its own.
    */
   private void refuse(Map<PendingPurchase, PurchaseRequest.Answer> refused, Deadline deadline) {
     if (refused.isEmpty()) {

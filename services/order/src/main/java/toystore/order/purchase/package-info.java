@@ -1,4 +1,7 @@
-/** Purchases without a customer: their holds, their place in the log, and their routes. */
+/**
+ * Purchases without a customer: their endpoints, their holds in the catalog, and the placing of
+ * their orders through the Raft log.
+ */
 @NullMarked
 package toystore.order.purchase;
 

@@ -10,17 +10,18 @@ import toystore.order.log.catchup.FetchedOrders;
 import toystore.order.log.table.OrderRowChange;
 
 /**
- * Tells what this replica knows about the origin of an order. Reads at most one row. A replica
- * creates it when it has just started.
+ * Reports the origin of an order: the Raft term and the leader under which it was placed, and how
+ * and when this replica received it. Each report reads at most one row. A replica creates this
+ * object right after it starts.
  *
  * @param node the name of the replica
- * @param logEnd index of the last entry in the replica's own log when the replica started
- * @param startedAtMs the wall clock when the replica started, in milliseconds since 1970
+ * @param logEnd the index of the last entry in the replica's own Raft log when the replica started
+ * @param startedAtMs the wall-clock time when the replica started, in milliseconds since 1970
  */
 public record OrderHistoryReader(String node, OrderLog log, long logEnd, long startedAtMs) {
 
   /**
-   * Reads the history of an order.
+   * Returns the origin of the order with this number.
    *
    * @throws toystore.internal.http.ApiException with status 410 if the order is archived
    */
@@ -46,7 +47,9 @@ public record OrderHistoryReader(String node, OrderLog log, long logEnd, long st
     if (member != null) {
       return new Arrival(Way.FETCHED, null, member);
     }
-    // After a start, a replica applies entries of its own log again that its H2 file lacks.
+    // An order counts as stored before the start if it was in the H2 file or in the replica's own
+    // Raft log. After a start, the replica reapplies the entries of its Raft log that its H2 file
+    // lacks.
     return row.number() < log.ordersAtStart() || row.logIndex() <= logEnd
         ? new Arrival(Way.STORED, startedAtMs, null)
         : new Arrival(Way.APPLIED, log.applyTimes().of(row.logIndex()), null);

@@ -37,7 +37,10 @@ import toystore.replica.Replica;
 public final class OrderRoutes {
   private static final int BYTES_PER_ORDER = 100;
 
-  /** Each listing can need some megabytes of memory, and needs a connection of the read pool. */
+  /**
+   * The largest number of listings that run at once. Each listing can need several megabytes of
+   * memory, and occupies a pooled H2 connection.
+   */
   private static final int MAX_LISTINGS = 8;
 
   private final Replica<OrderLog> replica;
@@ -92,7 +95,10 @@ public final class OrderRoutes {
         : full;
   }
 
-  /** Committed orders, sorted by number, so that the catalog can check its stock. */
+  /**
+   * Returns a page of committed orders, sorted by number. The catalog uses it to check its stock
+   * against the orders.
+   */
   private OrdersSince.Page ordersSince(OrdersSince since) throws Exception {
     replica.readGuard().awaitAllCommitted(timeout);
     long count = log.head().orders();
@@ -105,9 +111,9 @@ public final class OrderRoutes {
   }
 
   /**
-   * The orders that directly follow a number.
+   * Returns up to {@code limit} orders that directly follow the order {@code number}.
    *
-   * @throws ApiException with status 410 if the first of them is archived
+   * @throws ApiException with status 410 if the first of these orders is archived
    */
   private List<LoggedOrder> after(long number, int limit) {
     List<LoggedOrder> rows = log.lookup().after(number, limit);
@@ -115,7 +121,7 @@ public final class OrderRoutes {
     return rows;
   }
 
-  /** Like {@link #after}, but begins with the first order that is not archived if necessary. */
+  /** Like {@link #after}, but skips archived orders instead of throwing. */
   private List<LoggedOrder> keptAfter(long number, int limit) {
     return log.lookup().after(Math.max(number, log.archived() - 1), limit);
   }
@@ -146,15 +152,20 @@ public final class OrderRoutes {
         fence.index(), (Long) fence.result(), records == 0 ? null : records);
   }
 
-  /** Unlike the order, its cancelled units change. Without a leader, they are left out. */
+  /**
+   * Returns the full view of one order. An order never changes, but its count of cancelled units
+   * does, so only an up-to-date replica may report that count. If no leader confirms quickly that
+   * this replica is up to date, the answer leaves the count out.
+   */
   private Encoded<Data<Order>> fullOrder(OneOrder one, CallContext call) throws Exception {
     boolean withCancelled = one.cancelled() && replica.readGuard().isSoonCurrent(call);
     return Encoded.data(fullView(one.buyers(), withCancelled).apply(find(one, call)));
   }
 
   /**
-   * Orders never change, so any replica that has the order may answer. If a replica does not have
-   * the order, it waits until it has applied everything that was committed, and then looks again.
+   * Returns the requested order, or throws with status 404. Orders never change, so any replica
+   * that has the order may answer. If this replica does not have the order, it waits until it has
+   * applied all committed entries, and then searches again.
    */
   private LoggedOrder find(OneOrder one, CallContext call) throws Exception {
     long number = one.number();
@@ -171,7 +182,10 @@ public final class OrderRoutes {
     return row;
   }
 
-  /** About what it costs to show the orders from a number on. */
+  /**
+   * Estimates the cost, in bytes, of returning up to {@code limit} orders that begin with the order
+   * {@code first}. Showing the buyers costs more, because they are read from journal records.
+   */
   private int bytes(long first, int limit, boolean withBuyers) {
     int count = Math.clamp(log.head().orders() - first, 0, limit);
     int bytes = count * BYTES_PER_ORDER;
@@ -211,7 +225,10 @@ public final class OrderRoutes {
     return new Encoded<>(CborWriter.bytes(out -> out.list(rows, RecordCodec::write)));
   }
 
-  /** A leader that has just been elected first applies everything that was committed. */
+  /**
+   * Returns the origin of an order. If this replica lacks the order, it first waits until it has
+   * applied all committed entries. Even a leader may lack an order if it has just been elected.
+   */
   private OrderHistory origin(OrderCalls.OrderNumber order, CallContext call) throws Exception {
     var _ =
         replica
@@ -222,7 +239,9 @@ public final class OrderRoutes {
 
   private OrderPage missedOrders(OrderCatchUp.Known known) {
     if (!replica.log().leads()) {
-      // A copy of rows that differ would outvote the right ones. A leader is the only source.
+      // A follower whose data differ from the majority's refuses this call. If another replica
+      // copied its rows, the wrong rows could gain a majority. A leader answers even if it differs,
+      // because a replica that catches up has no other source.
       replica.readGuard().admitClient();
     }
     return OrderCatchUp.page(log, known);

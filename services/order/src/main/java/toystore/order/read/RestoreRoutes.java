@@ -12,7 +12,10 @@ import toystore.order.log.OrderLog;
 import toystore.protocol.api.Restore;
 import toystore.replica.Replica;
 
-/** The endpoints with which an order replica tells of its restores and accepted losses. */
+/**
+ * The endpoints that list the events in which the store lost changes: its restores, and the
+ * rollbacks that an operator has accepted.
+ */
 public record RestoreRoutes(Replica<OrderLog> replica, Duration timeout) {
   public NodeRoutes addTo(NodeRoutes routes) {
     return routes
@@ -23,7 +26,11 @@ public record RestoreRoutes(Replica<OrderLog> replica, Duration timeout) {
                 begun(call).losses().stream().map(this::period).toArray(LostPeriod[]::new));
   }
 
-  /** The journal, once it has the time of each restore. */
+  /**
+   * Returns the journal after this replica has applied all committed entries. Throws with status
+   * 503 if the store has just been restored and the leader has not yet recorded the time of that
+   * restore.
+   */
   private JournalBook begun(CallContext call) throws Exception {
     replica.readGuard().awaitCurrent(call, timeout);
     JournalBook journal = replica.state().journal();
@@ -33,7 +40,11 @@ public record RestoreRoutes(Replica<OrderLog> replica, Duration timeout) {
     return journal;
   }
 
-  /** The last order that was kept may be archived. */
+  /**
+   * Returns the period whose changes were lost. It begins at the time of the last surviving order
+   * or of the surviving journal record in {@code loss}, whichever is later. If that order has been
+   * archived, its time is unknown, and the record's time is used.
+   */
   private LostPeriod period(JournalBook.Loss loss) {
     long firstLost = loss.restore().firstOrder();
     long lastOrderMs =

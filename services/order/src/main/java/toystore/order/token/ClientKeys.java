@@ -16,13 +16,21 @@ import toystore.order.log.leader.BatchDecider;
 import toystore.replica.StartupWait;
 
 /**
- * Gives each client its own keys for purchases, after the takeover
+ * Makes the idempotency keys of purchases separate for each client
  * (docs/internals/design/node.md#tokens).
  *
- * <p>An order keeps the shared id if it already has it. After the takeover, the log voids each new
- * order with a shared id, and the front end repeats the purchase. So a key never has an order under
- * both ids. The catalog likewise looks for both ids when it applies a change of products. Checkouts
- * and cancellations have no shared ids.
+ * <p>A front end derives an order id from the key alone. This is the <i>shared id</i>, because it
+ * is the same for all clients. A store uses shared ids until the <i>takeover</i>, which is the Raft
+ * log entry that moves the access tokens from the hosts' files into the journal. After the
+ * takeover, this class replaces the shared id by an id that is derived from the key and the
+ * client's name.
+ *
+ * <p>If an order with the shared id already exists, a purchase keeps that id, so that a retry still
+ * finds the order. After the takeover, the replicas reject each new order with a shared id, and the
+ * front end repeats the purchase. So a key never has an order under both ids.
+ *
+ * <p>The catalog likewise looks for both ids when it applies a change of products. Checkouts and
+ * cancellations never use shared ids.
  */
 public final class ClientKeys {
   private static final String AGAIN = "keys now belong to their clients";
@@ -39,7 +47,8 @@ public final class ClientKeys {
   }
 
   /**
-   * Gives each purchase the order id of its client's key, and lets the service decide the batch.
+   * Replaces the shared id of each purchase by its client's own id where needed, and lets the
+   * service decide the batch.
    */
   public List<PurchaseRequest.Answer> buy(
       List<PurchaseRequest> batch,
@@ -50,7 +59,8 @@ public final class ClientKeys {
     if (before.takenOver()
         && encrypted
         && batch.stream().anyMatch(p -> p.client() == null && KeyIds.isShared(p.orderId()))) {
-      // This front end has not learned yet that it may name its clients.
+      // The front end has not learned of the takeover yet, so it has not sent the clients' names.
+      // Leave the purchases undecided, so that it repeats them.
       return batch.stream()
           .<PurchaseRequest.Answer>map(_ -> new PurchaseRequest.Undecided(AGAIN))
           .toList();
@@ -86,7 +96,10 @@ public final class ClientKeys {
         new CheckoutAnswer.Undecided(AGAIN));
   }
 
-  /** The first purchases of a new store wait for the takeover, so that it has no shared keys. */
+  /**
+   * Returns the current access tokens. In an encrypted store without orders, this first waits
+   * briefly for the takeover, so that a new store never has orders with shared ids.
+   */
   private TokenTable table() throws InterruptedException {
     if (encrypted && log.head().orders() == 0) {
       var _ = newStore.opens(() -> tokens.table().takenOver());
@@ -94,7 +107,11 @@ public final class ClientKeys {
     return tokens.table();
   }
 
-  /** If the takeover came in between, a refusal may have missed an order under the other id. */
+  /**
+   * Assigns the order ids, and lets the service decide the batch. If the takeover happens during
+   * the decision, each refusal is replaced by {@code undecided}. The service has then looked only
+   * for the shared id, and may have missed an order with the client's own id.
+   */
   private <R, A> List<A> decide(
       TokenTable before,
       List<R> batch,

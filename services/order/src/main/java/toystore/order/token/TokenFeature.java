@@ -19,9 +19,12 @@ import toystore.order.journal.JournalWriter;
 import toystore.order.log.OrderFeature;
 import toystore.order.log.OrderLogCommand;
 
-/** The access tokens in one replica of the order log. */
+/**
+ * Keeps the access tokens in one order replica. It writes each change of the tokens to the journal,
+ * and derives the current tokens from these records.
+ */
 public final class TokenFeature implements OrderFeature {
-  /** Names the list of all changes. */
+  /** The name of the journal's list of all records that change tokens. */
   private static final UUID CHANGES = CheckoutIds.of("tokens");
 
   private final JournalBook journal;
@@ -35,12 +38,15 @@ public final class TokenFeature implements OrderFeature {
     }
   }
 
-  /** The tokens after the newest record. */
+  /** Returns the tokens as of the newest journal record. */
   public TokenTable table() {
     return table;
   }
 
-  /** Whether any token has had this name, whose idempotency keys the store remembers. */
+  /**
+   * Returns whether any token has ever had this name. A name must not be reused, because the store
+   * still remembers the idempotency keys that were used under it.
+   */
   boolean hasHad(String name) {
     return names.contains(name);
   }
@@ -58,7 +64,11 @@ public final class TokenFeature implements OrderFeature {
     return List.of();
   }
 
-  /** After the takeover, no new order has a key that all clients share. */
+  /**
+   * Forbids new orders whose id is derived from an idempotency key alone, and is therefore the same
+   * for all clients. This rule applies from the journal's first record about tokens onwards,
+   * because each client then has its own keys; see {@link ClientKeys}.
+   */
   @Override
   public boolean forbids(UUID orderId, long number) {
     return KeyIds.isShared(orderId) && number >= table.ordersBefore();

@@ -12,7 +12,10 @@ import toystore.replica.StartupWait;
 
 /** The endpoints of an order replica for access tokens. */
 public final class TokenRoutes {
-  /** The time for the group to confirm a read, and for the front ends to follow a change. */
+  /**
+   * The time limit for each of two waits: for the group to confirm that this replica is up to date,
+   * and for the front ends to pick up a change of the tokens.
+   */
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   private final ReadGuard guard;
@@ -38,7 +41,12 @@ public final class TokenRoutes {
     return service.answer(poll);
   }
 
-  /** Even without a leader, a replica can tell that the files of the hosts still count. */
+  /**
+   * Runs work on the leader, and fails if the takeover has not happened yet. The takeover moves the
+   * access tokens from the hosts' files into the journal. It is checked before the leadership, so
+   * that even without a leader, a replica can tell the caller that the hosts' files are still in
+   * force.
+   */
   private <T> T afterTakeover(Callable<T> work) throws Exception {
     takeover.await(() -> service.table().takenOver(), service::obstacle);
     return guard.ifLeading(() -> {

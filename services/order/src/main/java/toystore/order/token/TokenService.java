@@ -29,22 +29,28 @@ import toystore.order.journal.JournalBook;
 import toystore.order.log.OrderLog;
 
 /**
- * What the order leader does for access tokens (docs/internals/design/node.md#tokens). Before each
+ * Manages the access tokens on the order leader (docs/internals/design/node.md#tokens). Before each
  * call, this replica must have applied all committed entries.
  *
- * <p>A front end asks for the tokens twice a second, and each answer is valid for ten seconds from
- * the question. A revocation succeeds when each front end has reported the new tokens, or has not
- * asked for that long. A new leader counts from the first question that it gets.
+ * <p>A store begins with a file of tokens on each host. When all front ends have sent their files,
+ * the leader writes the union of the tokens to the journal. This is the <i>takeover</i>, after
+ * which the files are ignored.
+ *
+ * <p>A front end polls for the tokens twice a second. Each answer gives it a lease: it may use the
+ * tokens for ten seconds from the time when it sent the poll. A revocation is complete when each
+ * front end has either reported that it has the new tokens, or has not polled for ten seconds. A
+ * new leader has not seen the earlier polls, so it counts the ten seconds from the first poll that
+ * it receives.
  */
 public final class TokenService {
   private static final System.Logger LOG = System.getLogger(TokenService.class.getName());
   private static final UUID TAKEOVER = CheckoutIds.of("takeover");
 
-  /** Allows for clocks that run at different speeds. */
+  /** The length of a front end's lease, plus a margin for clocks that run at different speeds. */
   private static final long LEASE_NANOS =
       TokenMessages.LEASE.plus(Duration.ofMillis(100)).toNanos();
 
-  /** Returns when the log has applied the changes. */
+  /** Proposes changes of the tokens to the Raft log, and returns when they have been applied. */
   @FunctionalInterface
   public interface Proposer {
     void propose(List<TokenChange> changes) throws Exception;
@@ -60,10 +66,13 @@ public final class TokenService {
   private final LongSupplier term;
   private final LongSupplier nanos;
 
-  /** Lets one operator at a time find a name free and take it. */
+  /**
+   * Serialises changes, so that two operators cannot both find the same token name unused and
+   * create it.
+   */
   private final ReentrantLock changing = new ReentrantLock();
 
-  /** The last poll of each front end in {@link #heardTerm}. */
+  /** The last poll that each front end has sent during the Raft term {@link #heardTerm}. */
   private final Map<String, Heard> heard = new HashMap<>();
 
   private long heardTerm = -1;
@@ -118,7 +127,10 @@ public final class TokenService {
         table.tag(), table.tag().equals(poll.tag()) ? null : table.tokens());
   }
 
-  /** Repeats the revocations and replacements that a restore has dropped. */
+  /**
+   * Repeats the revocations and replacements of tokens that were lost in a restore, so that a
+   * restore does not make an old token valid again.
+   */
   private void endAgain() throws Exception {
     while (!ended.dueIn(table()).stream().allMatch(this::isLogged)) {
       changing.lockInterruptibly();
@@ -131,7 +143,10 @@ public final class TokenService {
   }
 
   /**
-   * Two clients with one name would share their keys, so only the id of such a change is logged.
+   * Proposes a change that toyctl made locally on a front end's host, and that the front end has
+   * sent with its poll. If the change would add a token under a name that has been used before,
+   * only the change's id is recorded, and the change has no effect. Otherwise two clients with the
+   * same name would share their idempotency keys.
    */
   private void proposeNoted(TokenChange change) throws Exception {
     changing.lockInterruptibly();
@@ -159,7 +174,7 @@ public final class TokenService {
         && change.added().stream().anyMatch(token -> tokens.hasHad(token.name()));
   }
 
-  /** Why the log cannot take the tokens over now, or an empty text if it can. */
+  /** Returns the reason why the takeover cannot happen yet, or an empty string if it can. */
   synchronized String obstacle() {
     List<String> missing = new ArrayList<>(frontEnds.get());
     heard().values().stream()
@@ -171,8 +186,12 @@ public final class TokenService {
   }
 
   /**
-   * The tokens of all files, and then the changes of all hosts. A token that one of these changes
-   * creates is left to it, because an earlier change may revoke the same name.
+   * Returns the changes that make up the takeover, or an empty list if a front end has not sent its
+   * file yet. The first change adds the tokens from all files. It is followed by the changes that
+   * toyctl has made locally on the hosts.
+   *
+   * <p>A token that one of the local changes adds is left out of the first change. Otherwise an
+   * earlier local change that revokes the same name would revoke this newer token too.
    */
   private synchronized List<TokenChange> takeover() {
     if (!obstacle().isEmpty()) {
@@ -209,17 +228,18 @@ public final class TokenService {
   }
 
   /**
-   * Makes the change of an operator, after the takeover.
+   * Applies a change that an operator has requested. Call this only after the takeover.
    *
-   * @throws ApiException with status 409 if the name to create has ever existed, or the one to end
-   *     does not exist
+   * @throws ApiException with status 409 if the change creates a token whose name has been used
+   *     before, or revokes or replaces a token that does not exist
    */
   public void change(TokenChange change) throws Exception {
     changing.lockInterruptibly();
     try {
       String name = change.ended();
       boolean possible = name == null ? !takesUsedName(change) : table().has(name);
-      // The log applies each id once, so a copy of a refused request cannot succeed later.
+      // Record even a refused change, under its id but without effect. Each id is applied only
+      // once, so a delayed copy of the refused request cannot succeed later.
       propose(List.of(possible ? change : withoutEffect(change)));
       if (requireNonNull(journal.byKey(change.id())).entry() instanceof TokensChanged(var logged)
           && logged.equals(withoutEffect(change))) {
@@ -234,7 +254,10 @@ public final class TokenService {
     }
   }
 
-  /** The front ends that have not reported the present tokens, and whose lease may still last. */
+  /**
+   * Returns the front ends that may still use outdated tokens: they have not reported the current
+   * tokens, and their lease may not have expired yet.
+   */
   public synchronized List<String> behind() {
     Set<String> names = new TreeSet<>(frontEnds.get());
     names.addAll(heard().keySet());

@@ -1,4 +1,7 @@
-/** Access tokens in the journal, and the keys that each client then has for itself. */
+/**
+ * The access tokens, which are stored in the journal, and the separation of idempotency keys by
+ * client.
+ */
 @NullMarked
 package toystore.order.token;
 

@@ -11,14 +11,14 @@ import toystore.order.log.OrderLog;
 import toystore.order.log.catchup.FetchedOrders;
 
 /**
- * Reports which orders a replica had missed when it started, and whether they came as rows from
- * another member or as entries of the leader's log. An order that the replica's own log already
- * contained does not count as missed. This report is created at the start, and made once, when the
- * replica has caught up.
+ * Reports which orders a replica missed while it was down, and how it got them: as rows fetched
+ * from another member, or as entries of the leader's Raft log. An order that was already in the
+ * replica's own Raft log does not count as missed. The replica creates this object when it starts,
+ * and runs it once, when it has caught up.
  *
- * @param logEnd index of the last entry in the replica's own log when the replica started
+ * @param logEnd the index of the last entry in the replica's own Raft log when the replica started
  * @param leader returns the name of the leader, or null if this replica leads or no leader is known
- * @param onReport receives the text
+ * @param onReport receives the text of the report
  */
 public record CatchUpReport(
     OrderLog log, long logEnd, Supplier<@Nullable String> leader, Consumer<String> onReport)
@@ -36,8 +36,8 @@ public record CatchUpReport(
   }
 
   /**
-   * Returns the number of the first order that the replica's own log did not contain. The search
-   * covers the orders from {@code from} up to {@code end}, excluding {@code end}.
+   * Returns the number of the first order in {@code [from, end)} whose entry was not in the
+   * replica's own Raft log at the start. Returns {@code end} or more if there is no such order.
    */
   private long firstAfterOwnLog(long from, long end) {
     long number = from;
@@ -57,10 +57,10 @@ public record CatchUpReport(
   }
 
   /**
-   * Describes the orders that this replica had missed, and where they came from.
+   * Describes the orders that this replica missed, and where it got them from.
    *
-   * @param firstFromLog the number of the first order that came from the leader's log
-   * @param end one more than the number of the last order that came from the leader's log
+   * @param firstFromLog the number of the first order that came from the leader's Raft log
+   * @param end one more than the number of the last order that came from the leader's Raft log
    */
   public static String describe(
       List<FetchedOrders.Range> fetched, long firstFromLog, long end, @Nullable String leader) {

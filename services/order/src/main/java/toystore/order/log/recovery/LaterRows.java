@@ -19,8 +19,9 @@ import toystore.order.log.table.RemainingRows;
 import toystore.replica.MissedStateFetcher;
 
 /**
- * Continues the rows of a backup with those of a damaged H2 file, in the sequence in which they
- * were made, up to the first one that does not continue its running hash.
+ * Copies the orders and journal records that are newer than a backup from a damaged H2 file into a
+ * rebuilt state, which already contains the backup. It copies the rows in the sequence in which
+ * they were created, and stops at the first row that is missing or does not match its running hash.
  */
 final class LaterRows {
   private final OrderLog target;
@@ -29,7 +30,10 @@ final class LaterRows {
   private final List<LoggedOrder> orders = new ArrayList<>();
   private final List<JournalRecord> records = new ArrayList<>();
 
-  /** The records of one entry are kept all or none; see {@code JournalCatchUp}. */
+  /**
+   * The records of the current Raft log entry that have been read so far. They are buffered because
+   * a replica must have either all records of an entry or none of them; see {@code JournalCatchUp}.
+   */
   private final List<JournalRecord> ofEntry = new ArrayList<>();
 
   private LogPrefix head;
@@ -63,7 +67,9 @@ final class LaterRows {
       }
 
       long index = record.stamp().logIndex();
-      // A restore is no entry, and its records may not fit into memory.
+      // Accept the buffered records when a new entry begins. The records of a restore are accepted
+      // one by one: they share an index but do not come from a Raft log entry, and together they
+      // may not fit into memory.
       if (ofEntry.isEmpty() || index != lastIndex() || index == restoreIndex) {
         keepEntry();
         copyPurchases(record.orders());
@@ -81,7 +87,11 @@ final class LaterRows {
     write();
   }
 
-  /** The orders of a record follow from it, so their rows may be damaged. */
+  /**
+   * Accepts the buffered records of one entry, together with the orders that they place. These
+   * orders are recomputed from the records, so it does not matter if their rows in the old file are
+   * damaged.
+   */
   private void keepEntry() throws IOException {
     for (JournalRecord record : ofEntry) {
       records.add(record);
@@ -122,14 +132,21 @@ final class LaterRows {
     bytes = 0;
   }
 
-  /** The index of the entry that has made the last intact row, or -1 if there is no row. */
+  /**
+   * Returns the index of the Raft log entry that created the last intact order or record, or -1 if
+   * there is no order and no record.
+   */
   long lastIndex() {
     return Math.max(
         lastOrder == null ? -1 : lastOrder.logIndex(),
         lastRecord == null ? -1 : lastRecord.stamp().logIndex());
   }
 
-  /** Whether the command at {@link #lastIndex} of a log is the one that has made that row. */
+  /**
+   * Returns whether the given command created the last intact order or record. The caller passes
+   * the command that a Raft log has at {@link #lastIndex}, to check that this Raft log belongs to
+   * the same history as the rows.
+   */
   boolean endWith(OrderLogCommand command) {
     if (lastRecord != null && lastRecord.stamp().logIndex() == lastIndex()) {
       return command instanceof OrderLogCommand.ToJournal made

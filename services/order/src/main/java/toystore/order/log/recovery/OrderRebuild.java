@@ -31,22 +31,33 @@ import toystore.replica.ReplicaRebuild;
 import toystore.runtime.notes.Rescues;
 
 /**
- * Fills an empty order log from a backup, then from the later rows of the old H2 file, and then
- * from the Raft log (docs/internals/design/node.md).
+ * Rebuilds the state of an order replica whose H2 file is damaged, missing or outdated
+ * (docs/internals/design/node.md). It fills an empty state from three sources in turn: a backup,
+ * the newer rows of the old H2 file, and the replica's Raft log.
  *
- * <p>The index in the backup's manifest is not used, because other histories reach the same index.
+ * <p>All three sources must belong to the same history. The Raft log index in the backup's manifest
+ * cannot show this, because a different history can reach the same index. So the rebuild does not
+ * use that index. It compares the running hashes of the backup and the old file instead.
  *
- * <p>The Raft log has no running hash, so it is trusted only in two cases. Either the old file is
- * intact after the backup's end, and the log continues it without a gap; the file then links the
- * log to the backup. Or the log contains the entry that made the last intact row; comparing the two
- * shows that both belong to one history.
+ * <p>The Raft log has no running hash, so it is trusted only in two cases:
+ *
+ * <ul>
+ *   <li>All rows of the old file after the backup's end are intact, and the Raft log continues the
+ *       file without a gap. The file then links the Raft log to the backup.
+ *   <li>The Raft log contains the entry that created the last intact row. Comparing that entry with
+ *       the row shows that both belong to one history.
+ * </ul>
  */
 final class OrderRebuild {
   private static final String SOURCE = "the backup";
   private static final OrderRowChange.Time NO_TIME = new OrderRowChange.Time(0, 0);
   private static final OrderPage.Key START = new OrderPage.Key(0, 0);
 
-  /** More rows than a few damaged pages have. */
+  /**
+   * The largest number of rows that the rebuild compares between the old file and the new state to
+   * find a common running hash. A few damaged H2 pages contain fewer rows than this, so the search
+   * gets past them.
+   */
   private static final int MAX_COMPARED = 1_000;
 
   private final OrderLog target;
@@ -64,7 +75,9 @@ final class OrderRebuild {
   ReplicaRebuild.Outcome run(Path backup, ReplicaRebuild.LogRemains remains) throws IOException {
     installBackup(backup);
     OrderLog.Counts saved = target.counts();
-    // In one history, whatever has more orders does not have fewer records.
+    // Within one history, the counts of orders and of records only grow. So if the backup has more
+    // orders but fewer records than the old file, or the reverse, the two belong to different
+    // histories.
     if (Math.min(had.orders(), had.records()) >= 0
         && Long.signum(saved.orders() - had.orders()) * Long.signum(saved.records() - had.records())
             < 0) {
@@ -153,7 +166,10 @@ final class OrderRebuild {
     }
   }
 
-  /** Checks and writes rows, and leaves the position as it is. */
+  /**
+   * Checks rows against their running hashes and adds them to the new state, without advancing its
+   * applied Raft log position.
+   */
   static void install(
       OrderLog target,
       List<ArchivedRange> ranges,
@@ -182,8 +198,12 @@ final class OrderRebuild {
   }
 
   /**
-   * Applies the entry of the last intact row again, and all later ones. Earlier entries give only
-   * their time and tombstones, without which a refused purchase would become an order.
+   * Applies the Raft log to the new state. The entry that created the last intact row is applied
+   * again, and all later entries are applied too.
+   *
+   * <p>From earlier entries, only the timestamps and the changes of tombstones are applied. A
+   * tombstone marks a hold that no order may use. Without the tombstones, a purchase that was
+   * originally refused would become an order during the replay.
    */
   private void replay(CheckedLogFiles.Intact log, LaterRows rows) throws IOException {
     log.readTo((position, bytes) -> {
@@ -206,7 +226,10 @@ final class OrderRebuild {
     });
   }
 
-  /** A backup has the archived orders in full. */
+  /**
+   * Drops the orders that the old file had archived. This is needed because a backup contains the
+   * full rows of archived orders.
+   */
   private void archiveAgain() throws IOException {
     long end = file.archived();
     if (end > target.head().orders()) {
@@ -222,7 +245,11 @@ final class OrderRebuild {
     }
   }
 
-  /** Whether a running hash of the file is one of the new log. Fails if an intact row differs. */
+  /**
+   * Returns whether the old file and the new state have an order or a journal record with the same
+   * running hash, which shows that they belong to one history. Throws if an intact row of the old
+   * file differs from the new state's row with the same number.
+   */
   private boolean sharesRowsWithFile() {
     boolean orders =
         sharesRow(

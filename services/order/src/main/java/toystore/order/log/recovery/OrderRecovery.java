@@ -31,7 +31,9 @@ import toystore.settings.RecoveryFiles;
 import toystore.settings.RecoveryFiles.Units;
 
 /**
- * The part of an order replica in a recovery from the last host, or in a heal of the only replicas.
+ * The steps that an order replica performs when its group has no other copy of the data. This
+ * happens when {@code toyctl recover} revives a store from its last surviving host, and when {@code
+ * toyctl heal} repairs a store that has only one replica in each group.
  */
 public final class OrderRecovery implements ReplicaRebuild.FromBackup<OrderLog> {
   @Override
@@ -68,7 +70,11 @@ public final class OrderRecovery implements ReplicaRebuild.FromBackup<OrderLog> 
     }
   }
 
-  /** Counts the units that the catalog must reflect. */
+  /**
+   * Moves the state to a Raft log position in the new term, and marks it as restored if the task
+   * requires that. Then counts the sold and reserved units, and writes them to the recovery files,
+   * from which the catalog corrects its stock.
+   */
   @Override
   public void apply(OrderLog log, long term, RecoveryFiles.Task task, RecoveryFiles files)
       throws IOException {
@@ -76,7 +82,8 @@ public final class OrderRecovery implements ReplicaRebuild.FromBackup<OrderLog> 
     long orders = log.head().orders();
     JournalRecord record = log.journal().last();
     LoggedOrder order = orders == 0 ? null : log.lookup().byNumber(orders - 1);
-    // An interrupted catch-up leaves rows from entries after the position.
+    // The new position must come after the entries of all rows. After an interrupted catch-up, some
+    // rows come from entries after the applied position.
     long index =
         Math.max(
             log.applied().index(),
@@ -94,7 +101,10 @@ public final class OrderRecovery implements ReplicaRebuild.FromBackup<OrderLog> 
     files.writeEffects(effects.effects(System.currentTimeMillis()));
   }
 
-  /** Reads all orders and records page by page, and checks their running hashes. */
+  /**
+   * Adds up the sold and reserved units of each product and pool. Reads all orders and journal
+   * records page by page, checks their running hashes, and passes each record to {@code reader}.
+   */
   private static RecoveryFiles.Sales sales(
       OrderLog log, long lastOrderMs, Consumer<JournalRecord> reader) throws IOException {
     Map<String, Units> units = new HashMap<>();
@@ -144,7 +154,11 @@ public final class OrderRecovery implements ReplicaRebuild.FromBackup<OrderLog> 
         log.head().orders(), chain.next(), lastOrderMs, units, pools, uses, marks);
   }
 
-  /** Only a record that takes units shows what its products use at that moment. */
+  /**
+   * Updates {@code uses}, which maps each product to the pools that it used most recently. Only a
+   * record that takes units from the stock is considered, because only such a record shows which
+   * pools its products used at the time of the record.
+   */
   private static void noteUses(JournalRecord record, Map<String, RecoveryFiles.Uses> uses) {
     StockMove move = record.move();
     for (int line = 0; move.way().taken() > 0 && line < move.lines().size(); line++) {
@@ -158,6 +172,10 @@ public final class OrderRecovery implements ReplicaRebuild.FromBackup<OrderLog> 
     }
   }
 
+  /**
+   * Updates {@code marks}, which has the latest call-off state of each pool. A record that takes
+   * units from a pool after its call-off has finished shows that the pool was reopened.
+   */
   private static void noteMarks(JournalRecord record, Map<String, RecoveryFiles.Mark> marks) {
     StockMove move = record.move();
     if (move.closing() instanceof StockMove.Closing(String pool, CallOffState state, long wallMs)) {

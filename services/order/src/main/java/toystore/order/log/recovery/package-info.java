@@ -1,4 +1,7 @@
-/** How a replica fetches and reports what it missed, and its part in a recovery. */
+/**
+ * The code with which a replica fetches and reports missed orders, and rebuilds or recovers its
+ * state when no other replica has the data.
+ */
 @NullMarked
 package toystore.order.log.recovery;
 

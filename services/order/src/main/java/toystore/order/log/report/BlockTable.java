@@ -10,11 +10,18 @@ import toystore.db.storage.Database;
 import toystore.db.storage.Sql;
 
 /**
- * A table with one value for each block of another table's rows. Each value ends with a checksum of
- * itself and of the block's number.
+ * An H2 table that stores one summary, as a byte array, for each block of {@link
+ * TableSums#BLOCK_ROWS} consecutive rows of a source table. Each stored summary ends with a
+ * checksum over the summary and the block's number.
+ *
+ * @param name the name of the table of summaries
+ * @param rows the name of the source table
  */
 record BlockTable(String name, String rows) {
-  /** Also deletes the blocks whose rows are all archived. */
+  /**
+   * Stores the summary of a block. Also deletes the summaries of the blocks whose source rows have
+   * all been archived and dropped.
+   */
   void put(Connection transaction, long number, byte[] value) throws SQLException {
     byte[] block = Arrays.copyOf(value, value.length + Integer.BYTES);
     ByteBuffer.wrap(block).putInt(value.length, checksum(number, value));
@@ -23,7 +30,7 @@ record BlockTable(String name, String rows) {
     Sql.update(transaction, "DELETE FROM " + name + " WHERE number < ?", firstKept);
   }
 
-  /** Empty if the block is missing or damaged. */
+  /** Returns the summary of a block, or an empty result if the summary is missing or damaged. */
   Optional<byte[]> get(Connection connection, long number) throws SQLException {
     String sql = "SELECT block FROM " + name + " WHERE number = ?";
     for (byte[] block : Sql.list(connection, sql, row -> row.getBytes(1), number)) {
@@ -36,12 +43,14 @@ record BlockTable(String name, String rows) {
     return Optional.empty();
   }
 
-  /** 0 if there is no row. */
+  /** Returns the number of the first row of the source table, or 0 if that table is empty. */
   long firstRow(Connection connection) throws SQLException {
     return Database.queryNumber(connection, "SELECT MIN(number) FROM " + rows);
   }
 
-  /** The number after the last row, or 0 if there is none. */
+  /**
+   * Returns one more than the number of the source table's last row, or 0 if that table is empty.
+   */
   long endOfRows(Connection connection) throws SQLException {
     return Database.queryNumber(connection, "SELECT MAX(number) + 1 FROM " + rows);
   }

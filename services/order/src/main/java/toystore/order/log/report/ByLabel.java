@@ -12,18 +12,26 @@ import toystore.internal.stored.journal.PaidOut;
 import toystore.internal.stored.order.OrdersSince;
 
 /**
- * Passes money on under its label, as units of one cent. The shop has the empty label.
+ * Converts orders and journal records into amounts of money for each payment label, and passes the
+ * amounts to another {@link UnitCounter}. A payment label says how the seller's staff moved the
+ * money, for example "cash". Money that went through the shop has the empty label.
  *
- * <p>An order does not know its label, so it counts for the shop. The record that has placed it
- * moves the money from there to the label.
+ * <p>The receiving counter gets the label in place of a product name, and the amount as a number of
+ * units that cost one cent each.
  *
- * @param labels returns the label of an order, or null if the shop has taken its money
+ * <p>An order's row does not contain its label, so its revenue is first counted under the shop's
+ * label. When the journal record that placed the order is counted, the revenue is moved from there
+ * to the real label.
+ *
+ * @param labels returns the payment label of an order, or null if it was paid through the shop
+ * @param sums receives the amounts
  */
 public record ByLabel(Function<OrdersSince.Sale, @Nullable String> labels, UnitCounter sums)
     implements UnitCounter {
   @Override
   public void count(long timeMs, String name, long unitPriceCents, long sold, long cancelled) {
-    // The sums of a block of orders fit into a long.
+    // The multiplications cannot overflow, because even the revenue of a whole block of orders fits
+    // into a long.
     book(timeMs, null, unitPriceCents * sold, unitPriceCents * cancelled);
   }
 

@@ -16,16 +16,23 @@ import toystore.internal.stored.journal.PaidOut;
 import toystore.protocol.api.SalesQuery;
 
 /**
- * What is known about the rows of one block without reading them, and its stored form.
+ * The index of one block of consecutive orders or journal records, and its stored form. It lets a
+ * query find the relevant rows of the block without reading all of them.
  *
- * @param end the number after the last row that it knows
- * @param entries each is the hash of an {@link IndexKey} and the position of a row
- * @param debts see {@link #debtOf}
- * @param takings a {@link SumBlock} with the money {@link ByLabel}
+ * @param end one more than the number of the last row that this index covers
+ * @param entries one int for each pair of a search key and a row. The upper bits are the hash from
+ *     {@link IndexKey#of}, and the lower bits are the row's position in the block
+ * @param debts the changes to the set of orders that are owed a refund; see {@link #debtOf}
+ * @param takings an encoded {@link SumBlock} with the block's money for each payment label; see
+ *     {@link ByLabel}
  */
-@SuppressWarnings("ArrayRecordComponent") // never compared
+@SuppressWarnings("ArrayRecordComponent") // instances are never compared
 record IndexBlock(long end, int[] entries, List<Long> debts, byte[] takings) {
-  /** The number of the order that a record leaves owed, or its complement for a payout. */
+  /**
+   * Returns how a record changes the set of orders that are owed a refund. For a cancellation whose
+   * refund staff have yet to pay, the result is the order's number. For a payout, which ends the
+   * debt, it is the bitwise complement of the order's number. For other records, it is empty.
+   */
   static OptionalLong debtOf(JournalRecord record) {
     return switch (record.entry()) {
       case OrderCancelled made when made.isOwed() ->
@@ -44,7 +51,10 @@ record IndexBlock(long end, int[] entries, List<Long> debts, byte[] takings) {
     return out.put(takings).array();
   }
 
-  /** Reads the whole block with this number. */
+  /**
+   * Decodes the stored index of the block with this number. A stored index always covers its block
+   * to the end.
+   */
   static IndexBlock decode(long number, byte[] encoded) {
     ByteBuffer in = ByteBuffer.wrap(encoded);
     int[] entries = new int[in.getInt()];
@@ -57,7 +67,10 @@ record IndexBlock(long end, int[] entries, List<Long> debts, byte[] takings) {
         Arrays.copyOfRange(encoded, in.position(), encoded.length));
   }
 
-  /** The positions of the rows that have one of these hashes, which are sorted. */
+  /**
+   * Returns the positions of the rows that are indexed under one of these hashes. The array must be
+   * sorted.
+   */
   BitSet rowsWith(int[] hashes) {
     BitSet rows = new BitSet();
     for (int entry : entries) {
@@ -68,7 +81,7 @@ record IndexBlock(long end, int[] entries, List<Long> debts, byte[] takings) {
     return rows;
   }
 
-  /** Whether a row has moved money on one of the days. */
+  /** Returns whether any row of this block moved money on one of the days that the query covers. */
   boolean touches(SalesQuery days) {
     Set<LocalDate> own = new HashSet<>();
     SumBlock.decode(

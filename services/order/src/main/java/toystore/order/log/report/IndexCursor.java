@@ -7,30 +7,43 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Skips the rows of a table that a {@link TableIndex} rules out. It can also stop at rows that do
- * not match, or do not exist yet. Not thread-safe.
+ * Iterates over the numbers of the rows that may match a query, and skips the rows that a {@link
+ * TableIndex} rules out. The cursor can also return rows that do not match or do not exist yet, so
+ * the caller must check each row. Not thread-safe.
  */
 public final class IndexCursor {
-  /** Bounds the time of one call, so that the caller can keep its deadline. */
+  /**
+   * The largest number of blocks that one call of {@link #next} skips. This bounds the time of a
+   * call, so that the caller can keep its deadline.
+   */
   private static final int MAX_SKIPPED_BLOCKS = 256;
 
   private final TableIndex index;
   private final Function<IndexBlock, @Nullable BitSet> matches;
 
-  /** The positions to stop at, in the block that has {@link #found}. */
+  /**
+   * The positions of the candidate rows within the current block, which is the block that contains
+   * the row {@link #found}.
+   */
   private BitSet rows = new BitSet();
 
   private long found = -1;
 
   /**
-   * @param matches returns the positions of the wanted rows of a block, or null for all
+   * Creates a cursor over an index.
+   *
+   * @param matches returns the positions of the wanted rows of a block, or null if all rows are
+   *     wanted
    */
   IndexCursor(TableIndex index, Function<IndexBlock, @Nullable BitSet> matches) {
     this.index = index;
     this.matches = matches;
   }
 
-  /** The first row from this number on that may match. The numbers of the calls must not fall. */
+  /**
+   * Returns the number of the first row at or after {@code from} that may match. {@code from} must
+   * not be less than in the previous call.
+   */
   public long next(long from) {
     for (int skipped = 0; found < from; skipped++) {
       long block = from / BLOCK_ROWS;

@@ -1,17 +1,27 @@
 package toystore.order.log.report;
 
-/** What the rows of a block can be found by. Stored blocks depend on each hash. */
+/**
+ * The kinds of search keys under which a {@link TableIndex} lists orders and journal records. The
+ * hashes of the keys are stored in the H2 file, so neither the codes nor the hash function may
+ * change.
+ */
 public enum IndexKey {
-  /** The orders of a product, and the records that refund them. */
+  /** Finds the orders of a product, and the journal records that refund these orders. */
   PRODUCT(1),
-  /** The records that place orders with units of a pool. */
+  /** Finds the journal records that place orders with units from a pool. */
   SOLD_FROM_POOL(2),
-  /** The other records of such checkouts and orders, and those of the pool's call-offs. */
+  /**
+   * Finds the other journal records that concern a pool: the checkout changes that place no order,
+   * the cancellations, and the steps of the pool's call-offs.
+   */
   POOL(3),
-  /** Refunds and payouts. The name is empty. */
+  /** Finds all refunds and payouts. This kind of key is always used with the empty name. */
   MONEY_BACK(4);
 
-  /** The lower bits of a hash are free for the position of a row in its block. */
+  /**
+   * The lower bits of an int, which are zero in every hash. An index entry stores the position of a
+   * row within its block in these bits.
+   */
   static final int ROW_MASK = TableSums.BLOCK_ROWS - 1;
 
   private final int code;
@@ -20,7 +30,10 @@ public enum IndexKey {
     this.code = code;
   }
 
-  /** Different names can have the same hash, so a reader checks each row that it gets. */
+  /**
+   * Returns the hash of the key of this kind for a product or pool name. Different names can have
+   * the same hash, so the caller must check each row that the index finds.
+   */
   public int of(String name) {
     return (8 * name.hashCode() + code) * 0x9e3779b9 & ~ROW_MASK;
   }

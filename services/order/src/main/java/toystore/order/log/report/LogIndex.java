@@ -18,14 +18,22 @@ import toystore.internal.stored.order.LoggedOrder;
 import toystore.internal.time.Deadline;
 import toystore.order.journal.Journal;
 
-/** The indexes of the orders and of the journal of a file. */
+/**
+ * The two search indexes in a replica's H2 file: one over the orders, and one over the journal.
+ * Each index consists of blocks that cover a fixed number of consecutive rows.
+ */
 public record LogIndex(TableIndex orders, TableIndex journal) {
-  /** Lets a node that has just started compile its sales first. */
+  /**
+   * The delay before missing blocks are built. It lets the JVM of a node that has just started
+   * compile the code for sales first.
+   */
   private static final Duration FIRST_FILL = Duration.ofSeconds(2);
 
   private static final Duration FILL_EVERY = Duration.ofSeconds(10);
 
-  /** Leaves the processor to sales between two blocks. */
+  /**
+   * The pause after each block that is built in the background, which leaves CPU time for sales.
+   */
   private static final Duration PAUSE = Duration.ofMillis(50);
 
   public static LogIndex open(Database database) {
@@ -48,7 +56,9 @@ public record LogIndex(TableIndex orders, TableIndex journal) {
     return journal.fillNext() || orders.fillNext();
   }
 
-  /** Builds the missing blocks on a thread of its own, until the result is closed. */
+  /**
+   * Starts a thread that builds the missing blocks. Closing the returned object stops the thread.
+   */
   public AutoCloseable fillInBackground() {
     PeriodicTask timer = PeriodicTask.named("index");
     PeriodicTask.Step fill =
@@ -62,7 +72,9 @@ public record LogIndex(TableIndex orders, TableIndex journal) {
   }
 
   /**
-   * The orders that are owed money, or null if too many blocks are missing to tell that in time.
+   * Returns the numbers of the orders whose refunds staff have yet to pay out. Returns null if the
+   * deadline passes first, or if so many index blocks are missing that reading their records would
+   * take too long.
    */
   public @Nullable NavigableSet<Long> owedOrders(Journal.View records, Deadline enough) {
     NavigableSet<Long> owed = new TreeSet<>();

@@ -18,7 +18,10 @@ import toystore.internal.stored.order.OrdersSince;
 import toystore.internal.text.ProductName;
 import toystore.order.journal.JournalTables;
 
-/** Collects an {@link IndexBlock} from consecutive rows. Not thread-safe. */
+/**
+ * Builds the {@link IndexBlock} for one block of orders or journal records. The rows must be added
+ * in sequence. Not thread-safe.
+ */
 final class OpenBlock {
   private final long number;
   private final SumBlock takings = new SumBlock();
@@ -28,7 +31,10 @@ final class OpenBlock {
   private int size;
   private long next;
 
-  /** Begins at the start of a block, or after its archived rows. */
+  /**
+   * Creates an empty builder. {@code firstRow} is the first row of a block or, if the block begins
+   * with archived orders, the first row after them.
+   */
   OpenBlock(long firstRow) {
     this.number = firstRow / TableSums.BLOCK_ROWS;
     this.next = firstRow;
@@ -38,7 +44,7 @@ final class OpenBlock {
     return number;
   }
 
-  /** The number of the row that must be added next. */
+  /** Returns the number of the row that must be added next. */
   long next() {
     return next;
   }
@@ -53,7 +59,10 @@ final class OpenBlock {
     next++;
   }
 
-  /** The connection must see the earlier records. */
+  /**
+   * Adds the next journal record. The earlier records must be visible on the connection, because
+   * indexing a refund may read the record that placed the refunded order.
+   */
   void add(Connection connection, JournalRecord record) {
     new ByLabel(order -> labelOf(connection, order), takings).count(record);
     switch (record.entry()) {
@@ -92,7 +101,7 @@ final class OpenBlock {
     entries[size++] = key.of(name) | (int) (next & IndexKey.ROW_MASK);
   }
 
-  /** The rows so far. */
+  /** Returns the index of the rows that have been added so far. */
   IndexBlock block() {
     return new IndexBlock(next, Arrays.copyOf(entries, size), List.copyOf(debts), takings.encode());
   }

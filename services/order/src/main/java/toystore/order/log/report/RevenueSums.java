@@ -6,7 +6,10 @@ import toystore.db.storage.Database;
 import toystore.internal.stored.journal.JournalRecord;
 import toystore.internal.stored.order.LoggedOrder;
 
-/** What the orders of a file have sold, and what the records of its journal have cancelled. */
+/**
+ * The precomputed sums for revenue reports in a replica's H2 file: the ordered units from the table
+ * of orders, and the cancelled units from the journal.
+ */
 public record RevenueSums(TableSums orders, TableSums journal) {
   public static RevenueSums open(Database database) {
     return new RevenueSums(TableSums.ofOrders(database), TableSums.ofJournal(database));

@@ -10,17 +10,24 @@ import toystore.internal.codec.CborReader;
 import toystore.internal.stored.journal.JournalRecord;
 
 /**
- * Reads what a report needs of the written orders and records, several times as fast as whole rows.
- * Each method returns the first number that it has not read, because H2 lacks that row or it is
- * damaged.
+ * Reads orders and journal records from H2 for revenue reports. It reads only the data that a
+ * report needs, which is several times as fast as reading whole rows.
+ *
+ * <p>The methods {@link #orders} and {@link #cancellations} pass the rows in {@code [from, end)} to
+ * a counter, and return the number of the first row that they have not counted. That number is less
+ * than {@code end} if the row is damaged or is not in H2.
  */
 final class RevenueTables {
-  /** The limits of its texts, pools and units keep a cancellation well below this length. */
+  /**
+   * An upper bound on the encoded size of a cancellation record, so that longer records can be
+   * skipped unread. The limits on a cancellation's texts, pools and units keep it well below this
+   * size.
+   */
   private static final int MAX_CANCELLATION_BYTES = 64 << 10;
 
   private RevenueTables() {}
 
-  /** Counts the current row, or returns false if it is damaged. */
+  /** Counts the current row of a result set. It returns false if the row is damaged. */
   private interface RowReader {
     boolean count(ResultSet row) throws SQLException;
   }
@@ -38,7 +45,10 @@ final class RevenueTables {
         });
   }
 
-  /** Decodes only the records that are cancellations. */
+  /**
+   * Counts the cancellations among the journal records. Other records are skipped without being
+   * decoded.
+   */
   static long cancellations(Connection connection, long from, long end, UnitCounter each)
       throws SQLException {
     return read(
@@ -56,7 +66,8 @@ final class RevenueTables {
       }
       return true;
     } catch (IOException _) {
-      // The journal reports the damage when the caller asks it for this record.
+      // Stop at this record. The caller then reads it through the journal, which reports the
+      // damage.
       return false;
     }
   }

@@ -6,9 +6,16 @@ import toystore.internal.codec.CborReader;
 import toystore.internal.codec.CborWriter;
 import toystore.internal.message.RevenuePage.Line;
 
-/** The sums of one block of rows, and their stored form. Not thread-safe. */
+/**
+ * The ordered and cancelled units in one block of consecutive orders or journal records, added up
+ * by name, price and quarter of an hour. This class also encodes and decodes the stored form of
+ * these sums. Not thread-safe.
+ */
 final class SumBlock implements UnitCounter {
-  /** Since 1972, the days of all time zones begin at a quarter of an hour. */
+  /**
+   * The period by which the sums are grouped. Since 1972, the offset of every time zone is a
+   * multiple of 15 minutes, so the periods can be added up to whole days in any time zone.
+   */
   private static final long QUARTER_MS = 15 * 60_000;
 
   private final UnitTally tally = new UnitTally();
@@ -18,7 +25,7 @@ final class SumBlock implements UnitCounter {
     tally.add(Math.floorDiv(timeMs, QUARTER_MS), name, unitPriceCents, sold, cancelled);
   }
 
-  /** A CBOR array of the lines. */
+  /** Encodes the sums as a CBOR array, with one element for each {@link Line}. */
   byte[] encode() {
     return CborWriter.bytes(
         out -> out.list(tally.lines(name -> name), (_, line) -> line.write(out)));

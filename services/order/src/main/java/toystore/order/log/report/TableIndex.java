@@ -15,15 +15,22 @@ import toystore.order.journal.JournalTables;
 import toystore.protocol.api.SalesQuery;
 
 /**
- * Keeps an {@link IndexBlock} for each block of a table's rows; see
- * docs/internals/design/storage.md#indexes-and-sums. The newest one is in memory until its last row
- * commits. A block that is missing or damaged costs only time, because readers then get all its
- * rows.
+ * A search index over the orders or over the journal; see
+ * docs/internals/design/storage.md#indexes-and-sums. It has one {@link IndexBlock} for each block
+ * of {@link TableSums#BLOCK_ROWS} consecutive rows. The index of the newest block stays in memory,
+ * and is stored in the transaction that writes the block's last row.
  *
- * <p>Only the writer thread adds rows, one other thread fills gaps, and any thread may read.
+ * <p>If the index of a block is missing or damaged, queries only become slower, because they then
+ * read all rows of that block.
+ *
+ * <p>Only the thread that writes to H2 adds rows. One other thread builds the missing blocks, and
+ * any thread may read.
  */
 public final class TableIndex {
-  /** Adds some of the written rows that a block lacks, or none if the next one is missing. */
+  /**
+   * Reads the next few rows of a block from H2, and adds them to the block's index. It adds nothing
+   * if the next row is not in H2.
+   */
   private interface Rows {
     void addTo(OpenBlock block, Connection connection) throws SQLException;
   }
@@ -32,10 +39,15 @@ public final class TableIndex {
   private final BlockTable table;
   private final Rows rows;
 
-  /** Guarded by this. */
+  /**
+   * The index of the newest block, or null if it has not been built yet. Guarded by {@code this}.
+   */
   private @Nullable OpenBlock open;
 
-  /** No earlier block needs {@link #fillNext}, as far as readers have seen. */
+  /**
+   * The block at which {@link #fillNext} resumes its search for missing blocks. A reader that finds
+   * an earlier block missing or damaged lowers this number.
+   */
   private final AtomicLong filled = new AtomicLong();
 
   private TableIndex(Database database, String table, Rows rows) {
@@ -70,7 +82,8 @@ public final class TableIndex {
   }
 
   /**
-   * Notes a row that the transaction has inserted, unless earlier rows of its block are unknown.
+   * Indexes a row that the transaction has inserted. Does nothing if the earlier rows of the same
+   * block are not indexed in memory; {@link #fillNext} builds such a block later.
    */
   synchronized void add(Connection transaction, long number, Consumer<OpenBlock> row)
       throws SQLException {
@@ -88,8 +101,9 @@ public final class TableIndex {
   }
 
   /**
-   * Builds the first block that is missing: in an older file, after damage, or the newest one after
-   * a start. Returns false if there is nothing to do for now.
+   * Builds the index of the first block that has none. A block lacks its index if an older release
+   * wrote the file, if the stored index is damaged, or if it is the newest block and the replica
+   * has restarted. Returns false if there is nothing more to do for now.
    */
   boolean fillNext() {
     long first = database.read(table::firstRow);
@@ -103,7 +117,8 @@ public final class TableIndex {
     }
     OpenBlock block = new OpenBlock(Math.max(first, number * BLOCK_ROWS));
     database.read(connection -> readOn(block, connection));
-    // The writer reads only the rows that it has written meanwhile.
+    // Finish the block on the thread that writes to H2. That thread only has to read the few rows
+    // that it has written since the read above.
     return database.write(transaction -> finish(readOn(block, transaction), transaction)).join();
   }
 
@@ -141,13 +156,20 @@ public final class TableIndex {
     return block;
   }
 
-  /** Finds the rows with one of these hashes of {@link IndexKey}s. */
+  /**
+   * Returns a cursor over the rows that are indexed under one of these hashes from {@link
+   * IndexKey#of}.
+   */
   public IndexCursor find(int... hashes) {
     int[] sorted = Arrays.stream(hashes).sorted().toArray();
     return new IndexCursor(this, block -> block.rowsWith(sorted));
   }
 
-  /** Finds the blocks that have moved money on these days: their rows with a hash, or else all. */
+  /**
+   * Returns a cursor that skips the blocks in which no money moved on the given days. In the
+   * remaining blocks, it returns the rows that are indexed under the given hash, or all rows if no
+   * hash is given.
+   */
   public IndexCursor onDays(SalesQuery days, int... hash) {
     return new IndexCursor(
         this,
@@ -156,10 +178,12 @@ public final class TableIndex {
   }
 
   /**
-   * Counts the money {@link ByLabel} of the block that begins at a row, if it knows no row beyond
-   * the end.
+   * Passes a block's precomputed money for each payment label (see {@link ByLabel}) to a counter.
+   * Counts nothing unless a block begins at row {@code from}, has an index, and that index covers
+   * only rows before {@code end}.
    *
-   * @return the first row that it has not counted
+   * @return the number of the first row that was not counted, which is {@code from} if nothing was
+   *     counted
    */
   public long countTakings(long from, long end, UnitCounter each) {
     IndexBlock block = from % BLOCK_ROWS == 0 ? block(from / BLOCK_ROWS) : null;

@@ -8,30 +8,39 @@ import java.util.function.Consumer;
 import toystore.db.storage.Database;
 
 /**
- * Keeps the sums of each whole block of a table's rows; see
- * docs/internals/design/storage.md#indexes-and-sums. Only the writer thread adds rows, and any
- * thread may read.
+ * Precomputed sums over the orders or over the journal, for revenue reports; see
+ * docs/internals/design/storage.md#indexes-and-sums. Reading every row for a report would be too
+ * slow while the store is selling.
  *
- * <p>A replica keeps nothing between two pages of a report, so any other one can continue.
+ * <p>For each complete block of {@link #BLOCK_ROWS} consecutive rows, this class stores the ordered
+ * or cancelled units by product, price and quarter of an hour. Quarters of an hour can be added up
+ * to days in every time zone. The sums of a block are committed together with its last row, and
+ * never change. They take a few bytes if all orders are for the same product, as for a concert.
+ * They take about 25 bytes for each order if no product repeats. If a block is incomplete or partly
+ * archived, or if its sums are damaged, a report reads the block's rows instead.
  *
- * <p>A block commits with its last row, and never changes. It takes a few bytes for a concert, and
- * about 25 for each order if no product repeats. A report reads single rows where a block is
- * incomplete, partly archived, or damaged.
+ * <p>The front end fetches the sums in pages and adds them up, because it has a larger heap than a
+ * replica. A replica keeps no state between two pages, so any other replica can serve the next
+ * page.
  *
- * <p>A block has the sold units by product, price and quarter of an hour, which fits the days of
- * every time zone. Reading every row instead is too slow while the store sells. The front end adds
- * the blocks up, because it has the larger heap.
+ * <p>Only the thread that writes to H2 adds rows, and any thread may read.
  */
 public final class TableSums {
   public static final int BLOCK_ROWS = 4_096;
 
-  /** The rows of one query. H2 keeps a whole result in memory. */
+  /**
+   * The largest number of rows that one query reads. It is limited because H2 keeps a whole result
+   * in memory.
+   */
   public static final int STEP = 512;
 
   private static final int BLOCKS_PER_TRANSACTION = 16;
   private static final System.Logger LOG = System.getLogger(TableSums.class.getName());
 
-  /** A method of {@link RevenueTables}. */
+  /**
+   * Counts the rows in {@code [from, end)}, and returns the number of the first row that it has not
+   * counted. {@link RevenueTables} has the implementations.
+   */
   private interface Rows {
     long read(Connection connection, long from, long end, UnitCounter each) throws SQLException;
   }
@@ -39,7 +48,10 @@ public final class TableSums {
   private final BlockTable table;
   private final Rows rows;
 
-  /** Has the rows from {@link #first} until {@link #next}, which are in one block. */
+  /**
+   * The sums of the rows from {@link #first} up to, but not including, {@link #next}. All these
+   * rows belong to the newest block.
+   */
   private SumBlock open = new SumBlock();
 
   private long first;
@@ -59,7 +71,11 @@ public final class TableSums {
     return new TableSums(database, "journal", RevenueTables::cancellations);
   }
 
-  /** Only an older file lacks some. An interrupted call keeps the blocks that it has committed. */
+  /**
+   * Computes and stores the sums of the complete blocks that have no sums yet. Such blocks only
+   * exist in a file from an older release. If this method is interrupted, the blocks that it has
+   * already committed are kept.
+   */
   private void addMissingBlocks(Database database) {
     long begin =
         database.readForLog(connection ->
@@ -91,9 +107,14 @@ public final class TableSums {
     }
   }
 
-  /** Counts a row that the transaction has inserted. */
+  /**
+   * Adds a row that the transaction has inserted to the sums, and stores the sums if the row
+   * completes a block.
+   */
   void add(Connection transaction, long number, Consumer<UnitCounter> row) throws SQLException {
-    // A start, or a catch-up that skips archived orders, begins inside a block.
+    // Begin new sums at the start of a block, and also if the previous row was not counted here.
+    // That happens in the middle of a block after a restart, or after a catch-up that skipped
+    // archived orders.
     if (number != next || number % BLOCK_ROWS == 0) {
       open = new SumBlock();
       first = number;
@@ -106,9 +127,11 @@ public final class TableSums {
   }
 
   /**
-   * Writes a block, unless one of its rows is archived.
+   * Stores the sums of a complete block, after reading and counting the block's rows before {@code
+   * countedFrom}. Stores nothing if one of these rows cannot be read, for example because it is
+   * archived.
    *
-   * @param counted has the block's rows from {@code countedFrom} on
+   * @param counted the sums of the block's rows from {@code countedFrom} on
    */
   private void write(Connection transaction, long number, SumBlock counted, long countedFrom)
       throws SQLException {
@@ -121,15 +144,21 @@ public final class TableSums {
     table.put(transaction, number, counted.encode());
   }
 
-  /** Where a step through single rows ends, so that it never passes the start of a block. */
+  /**
+   * Returns the exclusive end of the rows that one query should read, beginning with row {@code
+   * from}. That is the next multiple of {@link #STEP}, or {@code end} if it comes first. So a query
+   * never crosses into the next block, whose stored sums can be used instead.
+   */
   public static long endOfStep(long from, long end) {
     return Math.min((from / STEP + 1) * STEP, end);
   }
 
   /**
-   * Counts a whole block from its sums if it can, and otherwise the written rows of one step.
+   * Counts the first rows in {@code [from, end)}. If the range begins with a whole block that has
+   * stored sums, this method counts that block from its sums. Otherwise it reads up to {@link
+   * #STEP} rows from H2.
    *
-   * @return the first row that it has not counted
+   * @return the number of the first row that was not counted
    */
   public long read(Connection connection, long from, long end, UnitCounter each)
       throws SQLException {

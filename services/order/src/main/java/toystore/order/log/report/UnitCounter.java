@@ -5,13 +5,14 @@ import toystore.internal.stored.journal.OrderCancelled;
 import toystore.internal.stored.order.LoggedOrder;
 import toystore.internal.stored.order.OrdersSince;
 
-/** Receives sold and cancelled units. */
+/** Receives the ordered and cancelled units from which a report is computed. */
 @FunctionalInterface
 public interface UnitCounter {
   /**
    * Counts units of a product at one price.
    *
-   * @param timeMs by the wall clock; from a block, the start of the quarter of an hour
+   * @param timeMs the wall-clock time of the order or cancellation. For units that come from
+   *     precomputed sums, it is the start of their quarter of an hour
    */
   void count(long timeMs, String name, long unitPriceCents, long sold, long cancelled);
 
@@ -20,10 +21,13 @@ public interface UnitCounter {
   }
 
   /**
-   * Counts nothing but a cancellation, because the orders of a record have rows of their own.
+   * Counts a journal record if it is a cancellation. Other records are ignored, because the orders
+   * that they place are counted from the table of orders.
    *
-   * <p>An amount counts as one unit at that price, and a line without a price corrects the units.
-   * So stored sums keep their format, and a front end from before amounts reports them rightly.
+   * <p>A refund's amount can differ from the unit price times the quantity. Such a refund is
+   * counted in two steps: one cancelled unit whose price is the refunded amount, and then a
+   * correction at price 0 that makes the number of units right. This way the stored sums need no
+   * new format, and a front end from a release without such refunds still reports them correctly.
    */
   default void count(JournalRecord record) {
     if (record.entry() instanceof OrderCancelled made) {

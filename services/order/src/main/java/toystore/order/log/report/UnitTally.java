@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import toystore.internal.message.RevenuePage.Line;
 
-/** Adds up units of the same period, name and price. Not thread-safe. */
+/**
+ * Adds up ordered and cancelled units that have the same period, name and price. Each such sum is
+ * one line of a report. Not thread-safe.
+ */
 public final class UnitTally {
   /** The units of a product at one price in one period. */
   private static final class Units {
@@ -24,12 +27,19 @@ public final class UnitTally {
     }
   }
 
-  /** Units can be cents. This leaves room for the largest basket, or for a stored line. */
+  /**
+   * The sum above which a new line is begun, so that a sum cannot overflow. Sums can be huge,
+   * because some callers count cents as units. The limit leaves enough room to add the total of the
+   * largest basket, or a line of previously stored sums.
+   */
   private static final long MAX_UNITS = 1L << 61;
 
   private final List<Units> lines = new ArrayList<>();
 
-  /** The newest line of each name. Another period or price begins a new one. */
+  /**
+   * The newest line for each name. Units are only added to that line; a different period or price
+   * begins a new line.
+   */
   private final Map<String, Units> newest = new HashMap<>();
 
   public void add(long period, String name, long unitPriceCents, long sold, long cancelled) {
@@ -50,7 +60,7 @@ public final class UnitTally {
     return lines.size();
   }
 
-  /** The sums, each under the name that the function gives it. */
+  /** Returns the sums as lines, with each name mapped by {@code naming}. */
   public List<Line> lines(UnaryOperator<String> naming) {
     return lines.stream()
         .map(u -> new Line(u.period, naming.apply(u.name), u.unitPriceCents, u.sold, u.cancelled))

@@ -1,5 +1,6 @@
 /**
- * The sums and indexes of blocks of orders and records, with which a query need not read each row.
+ * Precomputed sums and search indexes for blocks of consecutive orders and journal records, so that
+ * reports and searches need not read every row.
  */
 @NullMarked
 package toystore.order.log.report;

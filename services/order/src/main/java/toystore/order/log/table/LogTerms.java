@@ -10,14 +10,18 @@ import toystore.order.log.table.OrderRowChange.TermStarted;
 import toystore.replica.LeadershipListener;
 
 /**
- * Remembers in which Raft term each log entry was created, and which member led in that term, so
- * that the origin of an order can be explained. Only the newest {@link OrderTables#MAX_TERMS} terms
- * are kept.
+ * Remembers in which term each Raft log entry was created, and which member was the leader in that
+ * term. The store uses this to show an operator where an order came from. Only the newest {@link
+ * OrderTables#MAX_TERMS} terms are kept.
  *
- * <p>The thread that applies the log adds terms. Any thread may read, and report leaders.
+ * <p>Only the thread that applies the Raft log adds terms. Any thread may read terms or call {@link
+ * #leaderChanged}.
  */
 public final class LogTerms implements LeadershipListener {
-  /** The term of entries that this replica has not seen, because it got their orders as rows. */
+  /**
+   * The placeholder for the term of entries that this replica never applied, because it fetched
+   * their orders from another replica instead.
+   */
   static final long UNKNOWN = 0;
 
   private record KnownLeader(String name, long term) {}
@@ -42,10 +46,10 @@ public final class LogTerms implements LeadershipListener {
   }
 
   /**
-   * Notes the term of the next entry of the log.
+   * Notes the term of the next entry of the Raft log.
    *
-   * @param changes receives a row if the entry begins a term, or if the leader of its term was
-   *     unknown before
+   * @param changes receives a row to write if the entry begins a term, or if the leader of its term
+   *     has only now become known
    */
   public void observe(LogPosition position, List<OrderRowChange> changes) {
     TermStarted last = newest;
@@ -65,8 +69,10 @@ public final class LogTerms implements LeadershipListener {
   }
 
   /**
-   * The rows for a replica that installs a state instead of applying the entries up to it.
-   * Somewhere between two different terms, other terms may have begun.
+   * Returns the rows to write when this replica jumps from one Raft log position to another by
+   * fetching the state instead of applying the entries. If the two positions have different terms,
+   * the skipped entries get the term {@link #UNKNOWN}, because further terms may have begun among
+   * them.
    */
   public List<TermStarted> skipped(LogPosition from, LogPosition to) {
     return from.term() == to.term()
@@ -74,7 +80,7 @@ public final class LogTerms implements LeadershipListener {
         : List.of(new TermStarted(from.index() + 1, UNKNOWN, null), started(to.index(), to.term()));
   }
 
-  /** Adds terms that were written together with an installed state. */
+  /** Adds the terms among the row changes that were written to H2 together with a fetched state. */
   public void install(List<OrderRowChange> changes) {
     for (OrderRowChange change : changes) {
       if (change instanceof TermStarted term) {
@@ -84,8 +90,8 @@ public final class LogTerms implements LeadershipListener {
   }
 
   /**
-   * The term in which the entry with this index was created, with its leader if known. Null if this
-   * replica does not know the term.
+   * Returns the term in which the entry with this index was created, with its leader if known.
+   * Returns null if the term is unknown to this replica.
    */
   public @Nullable TermStarted of(long index) {
     Map.Entry<Long, TermStarted> entry = byFirstIndex.floorEntry(index);

@@ -5,7 +5,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.internal.stored.order.LoggedOrder;
 
-/** Reads orders by number, and reads ahead while the numbers are consecutive. Not thread-safe. */
+/**
+ * Reads orders by number, and prefetches further orders while the caller asks for consecutive
+ * numbers. Not thread-safe.
+ */
 public final class OrderCursor {
   private static final int MAX_ROWS = 512;
 
@@ -17,7 +20,9 @@ public final class OrderCursor {
     this.lookup = lookup;
   }
 
-  /** Returns null if the order does not exist, or if H2 has dropped it. */
+  /**
+   * Returns the order with this number, or null if it does not exist or was archived and dropped.
+   */
   public @Nullable LoggedOrder get(long number) {
     long end = first + rows.size();
     if (number < first || number >= end) {

@@ -10,8 +10,9 @@ import toystore.internal.message.HeldOrders;
 import toystore.internal.text.FailureText;
 
 /**
- * Prints the orders in the H2 file of a replica that does not run, for {@code toyctl order list
- * --replica}. It opens a copy, because the opening recovers a crashed file and migrates an old one.
+ * Prints the orders in the H2 file of a stopped replica, for {@code toyctl order list --replica}.
+ * It works on a copy of the file, because opening a file can change it: the store recovers the file
+ * after a crash, and migrates an old schema.
  */
 public final class OrderFileDump {
   private static final String FILE = "orders";
@@ -19,10 +20,11 @@ public final class OrderFileDump {
   private OrderFileDump() {}
 
   /**
-   * Prints {@link HeldOrders} as JSON, or ends with code 1 and the reason on standard error.
+   * Prints one page of orders as the JSON of {@link HeldOrders}. On failure, prints the reason to
+   * standard error and exits with code 1.
    *
-   * @param args the replica's directory, an empty directory for the copy, the number of the order
-   *     before the page, and the page's largest size
+   * @param args four arguments: the replica's directory, an empty directory for the copy, the order
+   *     number after which the page begins, and the largest number of orders to print
    */
   public static void main(String[] args) {
     try {
@@ -40,13 +42,15 @@ public final class OrderFileDump {
     }
   }
 
-  /** Reads a page from a copy in {@code scratch}. */
+  /**
+   * Copies the replica's H2 file into {@code scratch}, and reads one page of orders from the copy.
+   */
   public static HeldOrders read(Path directory, Path scratch, long after, int limit)
       throws IOException {
     Path copy = scratch.resolve(FILE);
     Database.copy(directory.resolve(FILE), copy);
     if (Files.size(scratch.resolve(FILE + Database.FILE_SUFFIX)) == 0) {
-      // H2 would take it for a new database.
+      // H2 would treat an empty file as a new database, and report no error.
       throw new IOException(directory.resolve(FILE + Database.FILE_SUFFIX) + " is empty");
     }
     try (Database database =

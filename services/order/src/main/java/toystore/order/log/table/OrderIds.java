@@ -11,11 +11,17 @@ import toystore.db.storage.ObsoleteIndex;
 import toystore.internal.stored.order.PlacedOrder;
 import toystore.order.log.archive.ArchiveTables;
 
-/** The rows of the index of order ids: all orders by their numbers, archived or not. */
+/**
+ * Supplies the rows for the {@link IdIndex} that finds an order by its order id. The rows are all
+ * orders, archived or not, and a row's position is its order number.
+ */
 public final class OrderIds implements IdIndex.Rows<PlacedOrder> {
   private OrderIds() {}
 
-  /** Opens the index, which replaces the indexes that the first schema scripts create. */
+  /**
+   * Opens the index of order ids. Also drops the H2 indexes that the first schema scripts create,
+   * because this index replaces them.
+   */
   public static IdIndex<PlacedOrder> open(Database database) {
     IdIndex<PlacedOrder> index = IdIndex.open(database, "order_id_hashes", new OrderIds());
     ObsoleteIndex.dropAll(database, "ORDERS");
@@ -38,7 +44,10 @@ public final class OrderIds implements IdIndex.Rows<PlacedOrder> {
             : OrderTables.after(connection, number - 1, limit));
   }
 
-  /** An order can be archived between the queries, so the archived orders come last. */
+  /**
+   * Returns the order with this number, archived or not, or null. Queries the archived orders last,
+   * so that it also finds an order that is archived between the two queries.
+   */
   @Override
   public @Nullable PlacedOrder at(Connection connection, long number) throws SQLException {
     PlacedOrder row = OrderTables.byNumber(connection, number);

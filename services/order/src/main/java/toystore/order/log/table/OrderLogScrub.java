@@ -8,17 +8,24 @@ import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.StorageException;
 
 /**
- * Checks all rows of the order log, slowly and repeatedly. This is necessary because H2's pages
- * have no checksums, and a replica checks only the newest rows when it starts. The scrub saves its
- * position regularly, so that it reaches the last row even if the replica restarts often.
+ * Checks all stored orders and journal records for damage, slowly and repeatedly, in one step each
+ * second. This is necessary because H2's pages have no checksums, and a replica checks only the
+ * newest rows when it starts. The scrub saves its position regularly, so that it reaches the last
+ * row even if the replica restarts often.
  */
 public final class OrderLogScrub implements AutoCloseable {
   private static final int STEPS_BETWEEN_SAVES = 30;
 
-  /** After the last row, the scrub pauses. Otherwise it would read a short log each second. */
+  /**
+   * The number of steps for which the scrub pauses after it has checked the last row. Without a
+   * pause, it would read all rows of a small store every second.
+   */
   public static final int PAUSED_STEPS = 60;
 
-  /** A busy replica leaves out this many steps in a row, and no more, so that a pass still ends. */
+  /**
+   * The largest number of consecutive steps that the scrub skips while the replica is busy. The
+   * limit ensures that the scrub keeps making progress under constant load.
+   */
   public static final int MAX_SKIPPED_STEPS = 9;
 
   private final OrderVerification verification;
@@ -36,11 +43,11 @@ public final class OrderLogScrub implements AutoCloseable {
   private long writtenBefore;
 
   /**
-   * Continues after the last row that an earlier scrub has saved as checked.
+   * Starts a scrub, which continues after the last row that an earlier scrub has saved as checked.
    *
-   * @param written the number of all orders and records so far
+   * @param written returns the current number of orders plus journal records
    * @param rowsPerSecond how many rows to check each second; 0 disables the scrub
-   * @param delay time until the first step
+   * @param delay the time until the first step
    * @param onDamage called once, with the damage that the scrub finds
    */
   public OrderLogScrub(
@@ -62,7 +69,10 @@ public final class OrderLogScrub implements AutoCloseable {
     }
   }
 
-  /** The timer calls this method periodically. */
+  /**
+   * Checks the next rows, unless the scrub is pausing or the replica is busy. The timer calls this
+   * method once a second.
+   */
   public void step() {
     long added = written.getAsLong() - writtenBefore;
     writtenBefore += added;
@@ -70,7 +80,8 @@ public final class OrderLogScrub implements AutoCloseable {
       stepsToPause--;
       return;
     }
-    // While the log grows faster than the scrub reads, buyers need the processor more.
+    // If more rows were added since the last step than one step checks, the replica is busy. Skip
+    // the step, and leave the CPU to sales.
     if (added > rows && skippedSteps++ < MAX_SKIPPED_STEPS) {
       return;
     }
@@ -98,7 +109,7 @@ public final class OrderLogScrub implements AutoCloseable {
     }
   }
 
-  /** How many rows the current pass has checked. */
+  /** Returns how many orders the current pass has checked. */
   public long reached() {
     return reached.orders();
   }

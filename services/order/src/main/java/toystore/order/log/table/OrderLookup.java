@@ -22,9 +22,10 @@ import toystore.order.log.archive.ArchiveTables;
 import toystore.order.log.archive.ArchivedRange;
 
 /**
- * Reads orders for any number of threads while the log applies entries. Each read first searches
- * the unwritten orders and then H2. If a row moves into H2 between the two searches, the read finds
- * the row twice. If the read searched H2 first, it could miss the row.
+ * Reads orders for any number of threads while the replica applies Raft log entries. Each read
+ * first searches the orders that are only in memory, and then H2. If a row moves from memory to H2
+ * between the two searches, the read finds the row twice, which is harmless. If the read searched
+ * H2 first, it could miss the row.
  */
 public final class OrderLookup {
   private final Database database;
@@ -36,9 +37,11 @@ public final class OrderLookup {
   /**
    * Creates a lookup.
    *
-   * @param orderIds has each order before it leaves the unwritten ones
-   * @param orders how many orders have been applied
-   * @param archived how many orders have been archived. The number grows before H2 drops the rows
+   * @param orderIds the index of the orders in H2 by order id. An order must be in this index
+   *     before it is removed from {@code unwritten}
+   * @param orders returns how many orders have been applied
+   * @param archived returns how many orders have been archived. This number must grow before H2
+   *     drops the rows
    */
   public OrderLookup(
       Database database,
@@ -53,7 +56,9 @@ public final class OrderLookup {
     this.archived = archived;
   }
 
-  /** Returns null if the order does not exist, or if H2 has dropped it. */
+  /**
+   * Returns the order with this number, or null if it does not exist or was archived and dropped.
+   */
   public @Nullable LoggedOrder byNumber(long number) {
     LoggedOrder row = unwritten.byNumber(number);
     return row != null || number >= orders.getAsLong()
@@ -62,9 +67,9 @@ public final class OrderLookup {
   }
 
   /**
-   * Returns null if the order does not exist.
+   * Returns the order with this number, or null if it does not exist.
    *
-   * @throws ApiException with status 410 if it is archived
+   * @throws ApiException with status 410 if the order is archived
    */
   public @Nullable LoggedOrder kept(long number) {
     LoggedOrder row = byNumber(number);
@@ -72,7 +77,10 @@ public final class OrderLookup {
     return row;
   }
 
-  /** Returns null if the order does not exist. */
+  /**
+   * Returns the order with this number, or null if it does not exist. If the order was archived and
+   * dropped, returns the small row that replaces it.
+   */
   public @Nullable PlacedOrder keptOrArchived(long number) {
     LoggedOrder row = byNumber(number);
     return row != null || number >= archived.getAsLong()
@@ -81,8 +89,9 @@ public final class OrderLookup {
   }
 
   /**
-   * Like {@link #byNumber}, on the connection that is reserved for the log. A change of the leader
-   * interrupts the thread that installs orders, and this would end a wait for the pool with an
+   * Like {@link #byNumber}, but reads on the connection that is reserved for applying the Raft log.
+   * The thread that installs fetched orders must use this method. That thread is interrupted when
+   * the leader changes, and an interrupt during a wait for a pooled connection would cause an
    * error.
    */
   public @Nullable LoggedOrder byNumberForLog(long number) {
@@ -99,8 +108,8 @@ public final class OrderLookup {
   }
 
   /**
-   * Finds the order with this id for the thread that applies the log, on the connection that is
-   * reserved for that thread.
+   * Returns the order with this id, or null. Only the thread that applies the Raft log may call
+   * this method, because it uses the connection that is reserved for that thread.
    */
   public @Nullable PlacedOrder byOrderIdForLog(UUID orderId) {
     LoggedOrder row = unwritten.byOrderId(orderId);
@@ -110,8 +119,8 @@ public final class OrderLookup {
   }
 
   /**
-   * Returns those of the given holds to which an order refers. Only the thread that applies the log
-   * may call this method. There is no index by hold id, so each call reads all orders.
+   * Returns those of the given holds to which an order refers. Only the thread that applies the
+   * Raft log may call this method. There is no index by hold id, so each call reads all orders.
    */
   public Set<UUID> withOrderForLog(Set<UUID> holds) {
     if (holds.isEmpty()) {
@@ -126,13 +135,14 @@ public final class OrderLookup {
   }
 
   /**
-   * The orders after a number, at most {@code limit}, in ascending order and without gaps. Archived
-   * orders can be missing at the beginning; {@link #requireKept} tells this afterwards.
+   * Returns up to {@code limit} consecutive orders after the order {@code number}, in ascending
+   * order. If the first of these orders are archived, the result may begin later. Call {@link
+   * #requireKept} afterwards to detect that.
    */
   public List<LoggedOrder> after(long number, int limit) {
     if (number >= orders.getAsLong() - 1) {
-      // No newer order exists. A starting catalog waits for this answer, and the first query of H2
-      // would be slow.
+      // No newer order exists, so skip the query. A catalog replica waits for this answer when it
+      // starts, and H2's first query after a start would be slow.
       return List.of();
     }
     List<LoggedOrder> newest = unwritten.after(number);
@@ -140,8 +150,8 @@ public final class OrderLookup {
   }
 
   /**
-   * Requires that an order is not archived. Call this method after reading the order, because the
-   * log can drop it at any time.
+   * Throws if an order is archived. Call this method after reading the order, because another
+   * thread can drop the order at any time.
    *
    * @throws ApiException with status 410 if the order is archived
    */
@@ -153,12 +163,13 @@ public final class OrderLookup {
   }
 
   /**
-   * Reduces the orders that follow a prefix to what remains of them in an archived range. Only the
-   * thread that applies the log may call this method. The orders are checked first, because damage
-   * could not be found later.
+   * Builds the {@link ArchivedRange} that replaces the next {@code count} orders after {@code
+   * before}. Only the thread that applies the Raft log may call this method. It checks the orders
+   * against their running hash, because damage could not be detected once their full rows are
+   * dropped.
    *
-   * @param count the number of orders, which must exist
-   * @throws DamagedFileException if the orders do not continue the prefix
+   * @param count the number of orders, all of which must exist
+   * @throws DamagedFileException if an order is missing or does not match its running hash
    */
   public ArchivedRange rangeForLog(LogPrefix before, int count) {
     long number = before.orders() - 1;
@@ -172,8 +183,9 @@ public final class OrderLookup {
         }
         return ArchivedRange.of(before.orders(), before.hash(), rows);
       } catch (IOException e) {
-        // In this form, the database records the damage, so the next start rebuilds the file.
-        // An IOException among the causes would count as a failure of the disk instead.
+        // Wrap the error in an SQLException, so that the database marks the file as damaged and the
+        // next start rebuilds it. Do not pass e as a cause: the database would classify an
+        // IOException as a disk failure instead.
         throw new SQLException(new DamagedFileException(String.valueOf(e.getMessage())));
       }
     });
@@ -191,7 +203,9 @@ public final class OrderLookup {
     return rows;
   }
 
-  /** The orders with these ids, by order id. */
+  /**
+   * Returns the existing orders that have one of these order ids, as a map from order id to order.
+   */
   public Map<UUID, PlacedOrder> existing(List<UUID> wanted) {
     Map<UUID, PlacedOrder> found = new HashMap<>();
     List<UUID> perhapsInFile = new ArrayList<>();

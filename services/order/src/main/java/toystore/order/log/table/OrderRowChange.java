@@ -7,34 +7,34 @@ import toystore.order.journal.JournalRows;
 import toystore.order.log.archive.ArchivedOrder;
 import toystore.order.log.archive.ArchivedRange;
 
-/** A change of a row that is to be written to H2. */
+/** A row change that has been applied in memory and must be written to H2. */
 public sealed interface OrderRowChange {
   /** A new order. */
   record Placed(LoggedOrder row) implements OrderRowChange {}
 
   /**
-   * What remains of a dropped order. Each order is a change of its own, so that the limit for
-   * pending changes also limits the memory for these orders.
+   * The small row that replaces an archived order when its full row is dropped. Each order is a
+   * separate change, so that the limit on pending changes also limits the memory for these rows.
    */
   record Remains(ArchivedOrder order) implements OrderRowChange {}
 
   /** A new record of the journal. */
   record Recorded(JournalRows rows) implements OrderRowChange {}
 
-  /** The orders of this range are dropped. */
+  /** The deletion of the full rows of a range of archived orders. */
   record Dropped(ArchivedRange range) implements OrderRowChange {}
 
   /**
-   * A new tombstone: no order may ever refer to this hold.
+   * A new tombstone, which records that no order may ever refer to this hold.
    *
-   * @param timeMs the log's time when the hold was tombstoned
+   * @param timeMs the log time at which the tombstone was created; see {@link Time}
    */
   record Tombstoned(UUID holdId, long timeMs, long logIndex) implements OrderRowChange {}
 
   /**
-   * The time of the log: the latest time in its entries.
+   * The log time, which is the latest timestamp in the applied Raft log entries.
    *
-   * @param prunedBeforeMs the prune horizon; tombstones from before it are deleted
+   * @param prunedBeforeMs the log time before which all tombstones are deleted
    */
   record Time(long nowMs, long prunedBeforeMs) implements OrderRowChange {}
 

@@ -31,12 +31,16 @@ import toystore.order.log.report.LogIndex;
 import toystore.order.log.report.RevenueSums;
 import toystore.replica.RecordTable;
 
-/** The SQL of the order log. */
+/**
+ * The SQL for an order replica's H2 file: its schema scripts, and the tables of orders, of
+ * tombstones (holds that no order may use), of Raft terms, and of the Raft log's time.
+ */
 public final class OrderTables {
   /**
-   * This script runs when the first orders are archived. A version that does not know archives
-   * would take the dropped orders for damage, so it must refuse the file from then on, but not
-   * earlier.
+   * The schema script that creates the tables of archived orders. Unlike the other scripts, it only
+   * runs when the first orders are archived. An older version that does not support archiving
+   * refuses a file in which this script has run. It must refuse the file from then on, because it
+   * would mistake the dropped orders for damage, but it can use the file until then.
    */
   private static final String ARCHIVE = "V4__archive.sql";
 
@@ -77,7 +81,10 @@ public final class OrderTables {
 
   private OrderTables() {}
 
-  /** Writes the changes of orders and of this journal, and indexes and adds up the new rows. */
+  /**
+   * Returns the sink that writes row changes to H2. In the same transaction, it writes the
+   * journal's records, and updates the index of order ids, the revenue sums and the search indexes.
+   */
   public static WriteBehind.Sink<OrderRowChange> sink(
       Journal journal, IdIndex<PlacedOrder> orderIds, RevenueSums sums, LogIndex index) {
     return new WriteBehind.Sink<>() {
@@ -94,7 +101,9 @@ public final class OrderTables {
             sums.add(transaction, recorded.rows().record());
             index.add(transaction, recorded.rows().record());
           } else if (change instanceof OrderRowChange.Remains remains) {
-            // A replica that catches up may never have had the full order.
+            // Index the id of an archived order too. A replica that received the order in its
+            // archived form during a catch-up never had the full row, so the id may not be indexed
+            // yet.
             orders.add(remains.order());
           }
         }
@@ -109,8 +118,8 @@ public final class OrderTables {
   }
 
   /**
-   * Writes changes, and returns those that are left for the journal. Inserting the new orders takes
-   * most of the time.
+   * Writes all changes except the journal's records, and returns those records for the caller to
+   * write. Inserting the new orders takes most of the time.
    */
   public static List<JournalRows> write(Connection transaction, List<OrderRowChange> changes)
       throws SQLException {
@@ -134,7 +143,8 @@ public final class OrderTables {
     TOMBSTONES.merge(transaction, tombstones);
     ORDERS.insert(transaction, orders);
 
-    // The same transaction may have inserted the rows that are dropped, so this step comes later.
+    // Drop archived orders only after the insert above, because this transaction may both insert
+    // and drop the same order.
     if (!dropped.isEmpty()) {
       ArchiveTables.writeOrders(transaction, remains);
       for (ArchivedRange range : dropped) {
@@ -159,7 +169,7 @@ public final class OrderTables {
     Sql.update(transaction, "DELETE FROM tombstones WHERE time_ms < ?", time.prunedBeforeMs());
   }
 
-  /** Writes the start of a term, and deletes the oldest terms. */
+  /** Writes the start of a Raft term, and deletes all but the newest {@link #MAX_TERMS} terms. */
   private static void writeTerm(Connection transaction, OrderRowChange.TermStarted term)
       throws SQLException {
     TERMS.merge(transaction, List.of(term));
@@ -170,7 +180,7 @@ public final class OrderTables {
         MAX_TERMS);
   }
 
-  /** The terms that this replica remembers, oldest first. */
+  /** Returns the Raft terms that this replica remembers, oldest first. */
   static List<OrderRowChange.TermStarted> terms(Connection connection) throws SQLException {
     return TERMS.select(connection, "ORDER BY first_index");
   }
@@ -186,7 +196,7 @@ public final class OrderTables {
     return tombstones;
   }
 
-  /** The archived orders of the file. */
+  /** Returns the count and the last running hash of the file's archived orders. */
   public static LogPrefix archived(Connection connection) throws SQLException {
     if (!MIGRATIONS.isApplied(connection, ARCHIVE)) {
       return LogPrefix.EMPTY;
@@ -208,7 +218,7 @@ public final class OrderTables {
     }
   }
 
-  /** All orders of the file, archived or not. */
+  /** Returns the count and the last running hash of all orders in the file, archived or not. */
   public static LogPrefix all(Connection connection) throws SQLException {
     LoggedOrder last = last(connection);
     return last == null ? archived(connection) : LogPrefix.upTo(last);
@@ -251,7 +261,7 @@ public final class OrderTables {
     return named;
   }
 
-  /** The first {@code limit} rows after an order number, in ascending order. */
+  /** Returns the first {@code limit} orders after the order {@code number}, in ascending order. */
   static List<LoggedOrder> after(Connection connection, long number, int limit)
       throws SQLException {
     return ORDERS.select(connection, "WHERE number > ? ORDER BY number LIMIT ?", number, limit);

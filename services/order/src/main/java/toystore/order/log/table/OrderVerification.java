@@ -19,9 +19,10 @@ import toystore.order.log.archive.ArchiveTables;
 import toystore.order.log.archive.ArchivedRange;
 
 /**
- * Checks the rows of the order log against their running hash: the newest rows at each start, and
- * all rows in the steps of an {@link OrderLogScrub}. For each of these two checks, the table {@code
- * verified} records the last checked row.
+ * Checks the stored orders against their running hash, which covers each order and all earlier
+ * orders. There are two checks. Each start checks the newest orders. The background scrub ({@link
+ * OrderLogScrub}) checks all orders and journal records step by step. The table {@code verified}
+ * records how far each check has got.
  */
 public final class OrderVerification {
   /**
@@ -32,7 +33,10 @@ public final class OrderVerification {
 
   private static final int PAGE_ROWS = 1_000;
 
-  /** Ids of the rows of the table {@code verified}. */
+  /**
+   * The ids of the rows of the table {@code verified}. There is one row each for the check at the
+   * start, the scrub of the orders, and the scrub of the journal.
+   */
   private static final int AT_START = 0;
 
   private static final int SCRUB = 1;
@@ -57,7 +61,9 @@ public final class OrderVerification {
    */
   public static void verifyNewest(Database database) {
     if (database.readForLog(InterruptedCommit::wasUndone)) {
-      // Release 2.0.0 may have marked rows of that commit as checked, which would now seem lost.
+      // An interrupted H2 commit was undone when the file was opened. Release 2.0.0 may have marked
+      // orders of that commit as checked, and these orders would be reported as missing. So forget
+      // how far the checks had got.
       database.write(transaction -> Sql.update(transaction, "DELETE FROM verified")).join();
       database.write(InterruptedCommit::forget).join();
     }
@@ -74,11 +80,11 @@ public final class OrderVerification {
   }
 
   /**
-   * Checks the next rows of a scrub, including their entries in the index of order ids. Archived
-   * orders are checked in whole ranges.
+   * Checks the next orders for the scrub, including their entries in the index of order ids.
+   * Archived orders are checked in whole ranges.
    *
-   * @return the part of the log that the scrub has checked so far; equal to {@code from} if no
-   *     further rows exist
+   * @return the orders that the scrub has checked so far; equal to {@code from} if no further
+   *     orders exist
    * @throws DamagedFileException if a row is missing, was changed, or is not in the index; the
    *     message contains the number of the first such row
    */
@@ -122,7 +128,7 @@ public final class OrderVerification {
     return LogPrefix.upTo(range);
   }
 
-  /** How far the scrub was when {@link #markScrubbed} was last called. */
+  /** Returns the scrub's progress as {@link #markScrubbed} last saved it. */
   LogPrefix scrubbed() {
     return database.readForLog(connection -> marked(connection, SCRUB));
   }
@@ -131,7 +137,7 @@ public final class OrderVerification {
     return database.write(transaction -> mark(transaction, SCRUB, reached));
   }
 
-  /** The part of the log that {@link #verifyNewest} has marked as correct. */
+  /** Returns the orders that {@link #verifyNewest} has marked as correct. */
   public static LogPrefix verifiedAtStart(Connection connection) throws SQLException {
     return marked(connection, AT_START);
   }
@@ -156,9 +162,8 @@ public final class OrderVerification {
   }
 
   /**
-   * The prefix of the order log (its first rows) that a start does not check. The start checks the
-   * rows after this prefix: all rows that were added since the last start, but at most {@code
-   * maxRows}.
+   * Returns the first orders, which the check at a start skips. That check covers the orders after
+   * them: all orders that were added since the last start, but at most {@code maxRows}.
    */
   public static LogPrefix start(Connection connection, int maxRows) throws SQLException {
     LogPrefix verified = verifiedAtStart(connection).orLonger(OrderTables.archived(connection));
@@ -218,8 +223,9 @@ public final class OrderVerification {
   }
 
   /**
-   * Checks that the index of order ids leads to each row. If the index lacked an entry, a repeated
-   * purchase would create a second order. The second of two orders with one id also fails here.
+   * Checks that a lookup by order id finds each of these orders. If the index lacked an order, a
+   * repeated purchase would create a second order. The check also fails if two orders have the same
+   * id, because the lookup then finds only the first order.
    */
   private static void verifyIndex(
       Connection connection, IdIndex<PlacedOrder> orderIds, List<? extends PlacedOrder> rows)

@@ -14,10 +14,13 @@ import toystore.internal.stored.order.LoggedOrder;
 import toystore.order.journal.JournalTables;
 
 /**
- * Reads an H2 file that may be damaged anywhere. It reads one row at a time, so that a damaged page
- * hides no other. A result is empty if damage hides it, and only the progress is checked.
+ * Reads the rows that are still readable in an H2 file that may be damaged anywhere. It reads one
+ * row at a time, so that a damaged page does not prevent reading the rows on other pages.
  *
- * @param file null if the file is missing or does not open
+ * <p>A method returns an empty result if damage makes the row unreadable. Only {@link #progress}
+ * verifies its result. The caller must verify orders and journal records itself.
+ *
+ * @param file the database, or null if the file is missing or cannot be opened
  */
 public record RemainingRows(@Nullable Database file) {
 
@@ -29,17 +32,21 @@ public record RemainingRows(@Nullable Database file) {
     return read(c -> JournalTables.record(c, number)).flatMap(row -> row);
   }
 
-  /** The number of orders, archived or not, or -1 if it is unknown. */
+  /** Returns the number of orders, archived or not, or -1 if it cannot be read. */
   public long orders() {
     return count("orders", c -> OrderTables.archived(c).orders());
   }
 
-  /** The number of records, or -1 if it is unknown. */
+  /** Returns the number of journal records, or -1 if it cannot be read. */
   public long records() {
     return count("journal", _ -> 0L);
   }
 
-  /** Damage can hide the last row or change its number, so the size of the table counts too. */
+  /**
+   * Returns how many rows a table has had, including dropped rows, or -1. Damage can hide the last
+   * row or change its number. So this method computes the count both from the highest row number
+   * and from the table's size, and returns the larger result.
+   */
   private long count(String table, DatabaseWork<Long> dropped) {
     return Math.max(
         read(c -> dropped.run(c) + Database.queryNumber(c, "SELECT COUNT(*) FROM " + table))
@@ -51,11 +58,18 @@ public record RemainingRows(@Nullable Database file) {
     return read(OrderTables::archived).orElse(LogPrefix.EMPTY).orders();
   }
 
-  /** What the next entry of the log needs besides the rows. A backup has none of this. */
+  /**
+   * The state that a replica needs, besides its orders and journal, to apply the next Raft log
+   * entry: the applied position, the time on the Raft log's clock, and the tombstones of holds that
+   * no order may use. A backup contains none of this.
+   */
   public record Progress(
       LogPosition position, OrderRowChange.Time time, List<OrderRowChange.Tombstoned> tombstones) {}
 
-  /** Is also empty if one of the tables differs from its checksums. */
+  /**
+   * Returns the file's {@link Progress}. The result is empty if one of its three tables is
+   * unreadable or does not match its checksums.
+   */
   public Optional<Progress> progress() {
     for (String table : List.of("LOG_POSITION", "LOG_TIME", "TOMBSTONES")) {
       if (read(c -> RowChecksums.differs(c, table)).orElse(true)) {
@@ -73,7 +87,8 @@ public record RemainingRows(@Nullable Database file) {
     try {
       return file == null ? Optional.empty() : Optional.of(file.readForLog(query));
     } catch (RuntimeException e) {
-      // A failure of the machine can pass, so it must cost no row.
+      // Rethrow an error that is not damage, such as an I/O error. Such an error can be temporary,
+      // so it must not make the caller give up the row as lost.
       if (e instanceof StorageException && !Database.isDamageAtOpening(e)) {
         throw e;
       }

@@ -6,9 +6,9 @@ import java.util.UUID;
 import toystore.db.storage.Database;
 
 /**
- * All tombstones, in memory, and the prune horizon. A tombstone marks a hold to which no order may
- * ever refer. Tombstones from before the prune horizon have been deleted. The lock of {@code
- * OrderLog} guards this object.
+ * The in-memory set of all tombstones. A tombstone marks a hold to which no order may ever refer.
+ * The set also has the <i>prune horizon</i>: tombstones from before that time have been deleted.
+ * The lock of {@code OrderLog} guards this object.
  */
 public final class Tombstones {
   private final Map<UUID, OrderRowChange.Tombstoned> byHoldId;
@@ -42,7 +42,7 @@ public final class Tombstones {
     return tombstone;
   }
 
-  /** Adds the tombstones of another replica. */
+  /** Adds the tombstones that were fetched from another replica. */
   public void addAll(List<OrderRowChange.Tombstoned> tombstones) {
     tombstones.forEach(tombstone -> byHoldId.putIfAbsent(tombstone.holdId(), tombstone));
   }

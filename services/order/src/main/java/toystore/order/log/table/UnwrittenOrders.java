@@ -20,7 +20,7 @@ public final class UnwrittenOrders {
   private final ConcurrentHashMap<Long, LoggedOrder> byNumber = new ConcurrentHashMap<>();
   private final ConcurrentHashMap<UUID, LoggedOrder> byOrderId = new ConcurrentHashMap<>();
 
-  /** The number of each row is at least {@code first} and less than {@code end}. */
+  /** The lower bound of the order numbers in memory: each number is in {@code [first, end)}. */
   private volatile long first;
 
   private volatile long end;
@@ -66,7 +66,10 @@ public final class UnwrittenOrders {
     return rows;
   }
 
-  /** Removes the rows of all entries up to this log index, because H2 has committed these rows. */
+  /**
+   * Removes the orders of all entries up to this Raft log index. Call this after H2 has committed
+   * these orders.
+   */
   public void persisted(long logIndex) {
     for (long next = first; next < end; next++) {
       LoggedOrder row = byNumber.get(next);

@@ -1,4 +1,4 @@
-/** The rows of the order log: their H2 tables, their readers and their checks. */
+/** The H2 tables of the orders, and the classes that read them and check them for damage. */
 @NullMarked
 package toystore.order.log.table;
 
