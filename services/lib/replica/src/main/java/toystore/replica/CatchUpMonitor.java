@@ -20,7 +20,10 @@ final class CatchUpMonitor implements AutoCloseable {
 
   private final ReplicatedLog log;
 
-  /** Completes with the first barrier that succeeds, however long that barrier has taken. */
+  /**
+   * Completes as soon as any read barrier succeeds, even a barrier that took longer than {@link
+   * #BARRIER_TIMEOUT}.
+   */
   private final CompletableFuture<Boolean> passed = new CompletableFuture<>();
 
   private volatile boolean caughtUp;

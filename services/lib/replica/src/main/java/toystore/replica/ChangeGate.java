@@ -8,8 +8,12 @@ import toystore.db.log.NotLeaderException;
 import toystore.db.log.ReplicatedLog;
 
 /**
- * A log that takes only fences while it is closed, so that a backup can still be made. Its leader
- * then stays the same, because a member without files halts when it cannot store a new term.
+ * A wrapper of the replicated log that refuses changes while the gate is closed. The gate is closed
+ * while a replica of the store has lost its files. Only fences still pass, so that a backup can be
+ * made. A fence is a command that marks a log index for a backup and changes no data.
+ *
+ * <p>A closed gate also prevents planned transfers of leadership. A transfer begins a new term, and
+ * a member without files would halt because it cannot store that term.
  */
 record ChangeGate(ReplicatedLog log, BooleanSupplier closed, Predicate<byte[]> isFence)
     implements ForwardingLog, LeadershipListener {

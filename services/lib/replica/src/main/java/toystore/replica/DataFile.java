@@ -25,10 +25,15 @@ import toystore.db.storage.WriteBehind;
 import toystore.node.SharedProcess;
 
 /**
- * The H2 file of a node, and the state that is loaded from the file. The node can find damage when
- * it opens the file, when it loads the state, or when it reads the file later. If a later read
- * finds damage, the node writes a damage record beside the H2 file. The next start then treats the
- * H2 file as damaged.
+ * The H2 file of a node, and the state that is loaded from the file.
+ *
+ * <p>The node can find damage when it opens the file, when it loads the state, or when it reads the
+ * file later. If a later read finds damage, the node writes a <i>damage record</i>, a small file
+ * beside the H2 file. The next start then treats the H2 file as damaged.
+ *
+ * <p>Damage can also make H2 allocate so much memory that the process ends while it opens the file.
+ * The <i>opening record</i> ({@link OpeningRecord}) lets the next start recognize this case from a
+ * heap dump.
  *
  * @param <S> the type of the state to which the log applies its entries
  */
@@ -136,8 +141,9 @@ final class DataFile<S extends ReplicatedState> {
                 + ": the last process that opened this file ended because a damaged length in the"
                 + " file needed more memory than the heap had");
       }
-      // In a shared process, the file of another node could cause the heap dump. The supervisor
-      // separates the nodes after such an end, and the damaged one then finds out by itself.
+      // Write no opening record if several nodes share this JVM, because the file of another node
+      // could then cause the heap dump. After such a crash, the supervisor starts each node in its
+      // own process, and the node with the damaged file then detects the damage itself.
       if (!SharedProcess.isActive()) {
         openingRecord.begin();
       }
@@ -160,8 +166,8 @@ final class DataFile<S extends ReplicatedState> {
   }
 
   /**
-   * Reports a fatal failure, which ends the process. If this happens during an opening, deletes the
-   * opening record first, because the reason is known.
+   * Reports a fatal failure, which ends the process. If the file is being opened, first deletes the
+   * opening record, which is needed only to explain a crash with an unknown cause.
    */
   private void fail(Throwable failure) {
     if (opening) {
@@ -179,14 +185,19 @@ final class DataFile<S extends ReplicatedState> {
       return new Opened<>(database, checksums, loadState.apply(database, flushPolicy));
     } catch (RuntimeException e) {
       database.close();
-      // Other failures, for example too many open files, do not show that the file is damaged.
+      // Report only real damage as damage. Other failures, for example too many open files, do not
+      // mean that the file is damaged.
       throw !(e instanceof DamagedFileException) && Database.isDamageAtOpening(e)
           ? new DamagedFileException(String.valueOf(e.getMessage()), e)
           : e;
     }
   }
 
-  /** Opens the file in spite of damage, which then halts nothing. Returns null if H2 cannot. */
+  /**
+   * Opens a file that may be damaged, in order to read its intact rows. Damage that is found later
+   * does not halt the node. Returns null if the file is missing, or if it is too damaged for H2 to
+   * open.
+   */
   @Nullable Database openRemains() {
     try {
       return exists() ? Database.open(file, migrations, sizes, _ -> {}) : null;
@@ -196,13 +207,17 @@ final class DataFile<S extends ReplicatedState> {
     }
   }
 
-  /** A file of the same kind in another directory. */
+  /** Returns a {@code DataFile} with the same file name and settings in another directory. */
   DataFile<S> in(Path directory) {
     return new DataFile<>(
         directory.resolve(file.getFileName()), migrations, sizes, flushPolicy, loadState, onFatal);
   }
 
-  /** Quarantines this file for another one. Both are closed. At any moment, one has this name. */
+  /**
+   * Replaces this H2 file with {@code other}, and keeps the old file under a quarantine name. Both
+   * files must be closed. The replacement is atomic: after a crash, either the old file or the new
+   * file is at this path.
+   */
   void replaceBy(DataFile<S> other) throws IOException {
     if (exists()) {
       DurableFiles.keepAside(path());
@@ -223,7 +238,10 @@ final class DataFile<S extends ReplicatedState> {
     }
   }
 
-  /** Whether this process has quarantined the H2 file, and has begun with an empty one. */
+  /**
+   * Returns whether this process has quarantined the H2 file and has started with an empty file
+   * instead.
+   */
   boolean wasReplaced() {
     return replaced;
   }

@@ -10,7 +10,8 @@ import toystore.replica.engine.LogMove;
 import toystore.settings.ReplicationSettings.Engine;
 
 /**
- * A member's part of {@code toyctl engine convert}.
+ * The step of {@code toyctl engine convert} that runs for each member: it converts the member's
+ * Raft log to another engine.
  *
  * @param <S> the type of the state to which the log applies its entries
  */
@@ -18,10 +19,10 @@ record EngineConversion<S extends ReplicatedState>(
     MemberStorage<S> storage, ReplicaRemains<S> remains) {
 
   /**
-   * Moves the log of this member to another engine. The member stays stopped.
+   * Moves the Raft log of this member to another engine. The member stays stopped.
    *
-   * @throws StorageException if the member must not start with its files, or needs entries of other
-   *     members first
+   * @throws StorageException if the member's files would not allow a normal start, or if the member
+   *     must first fetch missing entries from another member
    */
   void moveLog(LogMove move, LogEngines engines, Engine target) throws IOException {
     try {

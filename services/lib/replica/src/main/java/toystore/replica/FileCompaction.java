@@ -8,27 +8,38 @@ import toystore.db.storage.Database;
 import toystore.node.timer.RestingTimer;
 
 /**
- * Compacts an H2 file in small steps. In a node, H2 writes each commit to the file at once, and
- * therefore does not free the space of dead pages by itself.
+ * Compacts an H2 file in small steps. A node configures H2 to write each commit to the file at
+ * once, and in this mode H2 never frees the space of obsolete pages by itself.
  *
- * <p>H2 keeps all pages of a step in the heap until the next commit. After a small step, these
- * pages become garbage so soon that they do not reach the old generation.
+ * <p>H2 keeps all pages that a step rewrites in the heap until the next commit. With small steps,
+ * these pages become garbage so soon that they do not reach the old generation.
  */
 final class FileCompaction implements AutoCloseable {
   static final int SMALL_STEP_BYTES = 512 << 10;
 
-  /** H2 skips a chunk that is larger than the step, so a large transaction needs a large step. */
+  /**
+   * The number of bytes that a large step rewrites. H2 skips each chunk of its file that is larger
+   * than the step, so only a large step can compact the chunk of a large transaction.
+   */
   static final int LARGE_STEP_BYTES = 8 << 20;
 
-  /** A large step follows when this number of small steps in a row have rewritten nothing. */
+  /**
+   * The number of consecutive small steps that must rewrite nothing before a large step is taken.
+   */
   static final int IDLE_STEPS = 20;
 
-  /** A large step also follows after this number of small steps, which take ten minutes. */
+  /**
+   * The maximum number of small steps between two large steps. This many small steps take ten
+   * minutes.
+   */
   static final int MAX_SMALL_STEPS = 2_400;
 
   private static final Duration INTERVAL = Duration.ofMillis(250);
 
-  /** An idle file still gets steps, because H2 frees replaced data only after a later sync. */
+  /**
+   * The time between two steps while there is nothing to compact. The steps never stop completely,
+   * because H2 frees the space of replaced data only after a later sync.
+   */
   private static final Duration REST = Duration.ofSeconds(5);
 
   private final IntFunction<CompletableFuture<Boolean>> compact;
@@ -54,7 +65,9 @@ final class FileCompaction implements AutoCloseable {
     this.commits = commits;
   }
 
-  /** Compacts a file in the background until the result is closed. */
+  /**
+   * Starts to compact a file in the background. Closing the returned object stops the compaction.
+   */
   static FileCompaction start(Database database) {
     FileCompaction compaction = new FileCompaction(database::compact, database::commits);
     compaction.timer.start();
@@ -80,7 +93,8 @@ final class FileCompaction implements AutoCloseable {
   private boolean rewrite(int bytes) {
     boolean rewritten = compact.apply(bytes).join();
     long now = commits.getAsLong();
-    // The step itself is one commit.
+    // The compaction stays finished only if nobody else has committed since the last step. This
+    // step itself adds one commit.
     finished &= !rewritten && now == commitsAfterStep + 1;
     commitsAfterStep = now;
     return rewritten;

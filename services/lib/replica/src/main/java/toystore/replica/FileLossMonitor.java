@@ -19,31 +19,44 @@ import toystore.settings.StoreConfig;
 import toystore.settings.Topology;
 
 /**
- * Notices that the files of a replica were deleted, moved or replaced, and stops its changes.
+ * Detects that the files of this running replica were deleted, moved or replaced, and then makes
+ * the replica refuse changes. A process can write to a deleted file without an error, so a thread
+ * checks the paths twice a second. A purchase only reads the result of the last check.
  *
- * <p>If a majority of the group has its files, one of these members has each committed entry, so
- * this replica leaves. Otherwise its open files may be the last copy, and it stays for a backup. It
- * then still counts for a majority, so it tells the replicas of both groups to refuse changes too.
- * All go on if the files come back.
+ * <p>After a loss, this replica asks the other members whether they have their files:
  *
- * <p>A process can write to a deleted file without an error. So a thread looks at the paths twice a
- * second, and a purchase only reads the result. A node that has stayed for a backup ends without
- * closing its files, because their paths may belong to a copy.
+ * <ul>
+ *   <li>If a majority of the group has its files, each committed entry is on at least one of these
+ *       members. This replica then halts.
+ *   <li>Otherwise the files that this process still has open may be the last copy of the data. The
+ *       replica then keeps running, so that an operator can make a backup. Its acknowledgements
+ *       would still count towards a majority, so it tells all order replicas and catalog replicas
+ *       to refuse changes too. They all accept changes again if the files come back.
+ * </ul>
+ *
+ * <p>When a node that was kept running for a backup is stopped, it does not close its files,
+ * because a copy may have been put at their paths in the meantime.
  */
 final class FileLossMonitor implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(FileLossMonitor.class.getName());
   private static final Duration INTERVAL = Duration.ofMillis(500);
 
-  /** The wait before the question. A deletion of all replicas has reached the others by then. */
+  /**
+   * How long this replica waits after a loss before it asks the other replicas about their files.
+   * If somebody is deleting the files of all replicas, the deletion will have reached the other
+   * replicas by then.
+   */
   private static final Duration GRACE = Duration.ofMillis(200);
 
-  /** How long a replica refuses changes after the last notice of another one. */
+  /** How long this replica refuses changes after another replica has last reported a loss to it. */
   private static final Duration NOTICE_TIME = Duration.ofSeconds(3);
 
   /**
-   * Asks a replica whether it has its files.
+   * A request that asks a replica whether it has its files. It can also report the sender's own
+   * loss, which makes the receiver refuse changes.
    *
-   * @param loss what the sender has lost if it stays, or null if it has not decided that yet
+   * @param loss a description of the sender's loss, or null if the sender has not yet decided
+   *     whether it halts or keeps running
    */
   record Notice(@Nullable String loss) {}
 
@@ -68,7 +81,7 @@ final class FileLossMonitor implements AutoCloseable {
    * Creates a monitor that has not started.
    *
    * @param missing see {@link ReplicaFiles#missing}
-   * @param leave ends this replica; receives what it has lost
+   * @param leave halts this replica; receives a description of the lost files
    */
   FileLossMonitor(
       Topology.Node self,
@@ -87,7 +100,10 @@ final class FileLossMonitor implements AutoCloseable {
     timer.start(Thread.ofPlatform(), INTERVAL, this::step);
   }
 
-  /** Why this replica must refuse changes, or null. Makes no system call. */
+  /**
+   * Returns the reason why this replica must refuse changes, or null if it may accept them. Makes
+   * no system call.
+   */
   @Nullable String loss() {
     String own = ownLoss;
     Received other = received;
@@ -101,7 +117,10 @@ final class FileLossMonitor implements AutoCloseable {
     return new Answer(findLoss() == null);
   }
 
-  /** Looks at the files now. Keeps the last result if they cannot be checked. */
+  /**
+   * Checks the files now. Returns a description of the loss, or null if nothing is lost. If the
+   * files cannot be checked, returns the result of the last periodic check.
+   */
   @Nullable String findLoss() {
     try {
       String what = missing.get();
@@ -118,7 +137,10 @@ final class FileLossMonitor implements AutoCloseable {
     }
   }
 
-  /** Returns whether this replica stays. */
+  /**
+   * Checks the files and reacts to a loss. Returns false if this replica halts, and true if it
+   * keeps running.
+   */
   boolean check() throws InterruptedException {
     boolean isNew = ownLoss == null;
     String loss = findLoss();
@@ -135,7 +157,8 @@ final class FileLossMonitor implements AutoCloseable {
       }
       return true;
     }
-    // The first question stops nobody, so the loss of one replica does not delay the others.
+    // The first request does not report the loss, so its receivers keep accepting changes. If only
+    // this replica has lost its files, the other replicas are therefore never delayed.
     if ((isNew && majorityHasFiles(new Notice(null))) || majorityHasFiles(new Notice(loss))) {
       leave.accept(loss);
       return false;

@@ -39,7 +39,10 @@ public final class LeaderReadCheck {
     this.timeout = timeout;
   }
 
-  /** Does a check for a service that is open whenever its member leads. */
+  /**
+   * Runs the check of {@link #await} for a service that may show its data whenever its member
+   * leads.
+   */
   public static void confirm(ReplicatedLog log, Duration timeout)
       throws InterruptedException, NotLeaderException {
     new LeaderReadCheck(
@@ -50,9 +53,10 @@ public final class LeaderReadCheck {
   /**
    * Confirms that a read after this call is linearizable. The read is linearizable if this member
    * led in one term from the beginning of this call until the group confirmed its leadership. In
-   * this case, no other member has published data during the call. A deposed member must not answer
-   * reads, even if it has applied all committed entries. The new leader may have published changes
-   * that the deposed member has not published yet.
+   * this case, no other member has published data (made it visible to clients) during the call.
+   *
+   * <p>A deposed leader must not answer reads, even if it has applied all committed entries. The
+   * new leader may have published changes that the deposed leader has not published yet.
    *
    * @throws NotLeaderException if this member was not the leader, in the same term, during the
    *     whole call

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 import toystore.db.log.threads.Daemons;
 
 /**
- * Makes a member decline leadership for as long as an operator's change of the leader needs it. The
- * declining ends by itself, so a member does not decline leadership forever if the program that
- * asked for the change is killed.
+ * Makes this member decline leadership for a limited time, while an operator moves leadership to
+ * another member. The member accepts leadership again by itself, so it does not decline forever if
+ * the operator's program is killed.
  */
 final class LeadershipDecline implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(LeadershipDecline.class.getName());
@@ -20,7 +20,10 @@ final class LeadershipDecline implements AutoCloseable {
   private final Consumer<Boolean> declines;
   private final Supplier<@Nullable String> leader;
 
-  /** Ends the present declining. Null if the member accepts leadership. */
+  /**
+   * The thread that waits until this member may accept leadership again. Null if the member accepts
+   * leadership.
+   */
   private @Nullable Thread end;
 
   /**
@@ -35,11 +38,12 @@ final class LeadershipDecline implements AutoCloseable {
   }
 
   /**
-   * Declines leadership for some time, or accepts it if the time is zero. Replaces what an earlier
-   * call has set.
+   * Declines leadership for the given time, or accepts leadership if the time is zero. Replaces the
+   * effect of any earlier call.
    *
-   * @param successor the member that leadership goes to. If it leads after this time, the declining
-   *     continues until another member leads. Null if any other member may lead
+   * @param successor the member that the operator wants as the leader, or null if any other member
+   *     may lead. If the successor leads when the time is over, this member keeps declining until a
+   *     different member leads
    */
   synchronized void set(Duration time, @Nullable String successor) {
     close();
@@ -67,7 +71,7 @@ final class LeadershipDecline implements AutoCloseable {
     }
   }
 
-  /** Stops waiting for the end of the declining. */
+  /** Stops the thread that would make this member accept leadership again. */
   @Override
   public synchronized void close() {
     if (end != null) {

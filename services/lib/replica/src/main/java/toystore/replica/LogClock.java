@@ -15,8 +15,10 @@ import java.util.function.LongSupplier;
  * new log takes its time from a wall clock. While all members are stopped, the time of the log
  * stands still.
  *
- * <p>One entry advances the time by at most an hour. So after idle hours, the order log must catch
- * up before the next reservation, which would otherwise expire early.
+ * <p>One entry advances the time by at most an hour. After several hours without entries, the time
+ * of the log therefore lags behind. Before the order leader logs a new reservation, it must commit
+ * entries until the time has caught up. Otherwise the time would catch up after the reservation,
+ * and the reservation would expire early.
  */
 public final class LogClock {
   /**
@@ -57,9 +59,12 @@ public final class LogClock {
   }
 
   /**
-   * Continues from the time that another leader has logged, even if this clock was ahead. A leader
-   * that has restarted lacks the time that passed since the last entry. If a member that kept
-   * running took over with its own clock, the time would jump, and reservations would expire early.
+   * Sets this clock to the time that another leader has logged, even if this clock was ahead.
+   *
+   * <p>The clock of a leader that has restarted does not include the time between the last entry
+   * and the restart. A member that kept running is therefore ahead of that leader. If this member
+   * later became the leader with its own clock, the time of the log would jump forward, and
+   * reservations would expire early.
    */
   public void adopt(long logTimeMs) {
     if (logTimeMs > 0) {
@@ -68,7 +73,11 @@ public final class LogClock {
     }
   }
 
-  /** Whether so much time has passed since the last entry that the estimate may be cut short. */
+  /**
+   * Returns whether more than half of {@link #MAX_STEP} has passed since the last entry. {@link
+   * #estimateMs} may then be capped at that limit, and so lag behind the time that has really
+   * passed.
+   */
   public boolean isFarBehind() {
     return isKnown() && estimateMs() - lastMs.get() > MAX_STEP.toMillis() / 2;
   }

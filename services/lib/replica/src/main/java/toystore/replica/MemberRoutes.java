@@ -16,11 +16,17 @@ import toystore.settings.NodeChanges;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology;
 
-/** Names the members of this node's group, and lets an operator change them and their leader. */
+/**
+ * The routes that list the members of this node's group, and that let an operator add or remove
+ * members and move leadership.
+ */
 record MemberRoutes(Node node, ReplicatedLog log, LeadershipDecline decline) {
   private static final System.Logger LOG = System.getLogger(MemberRoutes.class.getName());
 
-  /** The client repeats a request that did not succeed in this time. */
+  /**
+   * The time limit for adding or removing a member. If it is exceeded, the client repeats its
+   * request.
+   */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private static final Duration MAX_DECLINE = Duration.ofHours(1);
@@ -43,7 +49,10 @@ record MemberRoutes(Node node, ReplicatedLog log, LeadershipDecline decline) {
     return node.config().topology().changes();
   }
 
-  /** A request for a change that was made before has no effect. */
+  /**
+   * Adds or removes one member, and returns the resulting members. Repeating a request that has
+   * already succeeded has no effect.
+   */
   private GroupMembers change(NodeCalls.MemberChange change) {
     String added = change.add();
     String removed = change.remove();

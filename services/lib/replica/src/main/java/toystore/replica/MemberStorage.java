@@ -12,8 +12,8 @@ import toystore.db.storage.LogPositionTable;
 import toystore.node.LogDirectory;
 
 /**
- * The files of a member that has not started yet: its Raft log, its membership marker and its H2
- * file.
+ * The files of a member that has not started yet: its Raft log, its H2 file, and the {@link
+ * MembershipMarker}, which records that the node has been a member.
  *
  * @param configured the group as the settings describe it
  * @param raft the directory of the member's Raft log
@@ -32,12 +32,15 @@ record MemberStorage<S extends ReplicatedState>(
     return configured.self().name();
   }
 
-  /** The group to which the log belongs now. */
+  /**
+   * Returns the group with the id that is found in the Raft directory. If the directory has no log,
+   * the group has the id from the settings.
+   */
   LogGroup group() {
     return group(requireNonNullElse(LogDirectory.groupIn(home()), configured.id()));
   }
 
-  /** The same members in a group with this id. */
+  /** Returns a group with the configured members and the given id. */
   LogGroup group(UUID id) {
     return new LogGroup(id, configured.self(), configured.members(), configured.changed());
   }

@@ -30,8 +30,9 @@ record MembershipMarker(Path file) {
   }
 
   /**
-   * Whether the node found at an earlier start that it may have lost its files, and has not
-   * rejoined its group since. The node then has no vote and no log, and each start may try again.
+   * Returns whether an earlier start found that the node may have lost its files, and the node has
+   * not rejoined its group since. Such a node has no vote and no Raft log, and each start may try
+   * the rejoin again.
    */
   boolean isJoining() {
     try {

@@ -11,35 +11,35 @@ import toystore.db.log.LogPosition;
  * its rows to this replica). The next page is fetched while one page is installed, so at most two
  * pages are in memory.
  *
- * <p>All pages of one install come from the same member. If this member does not respond, the
- * install fails with an {@link IOException}. If the leader changes during an install, the log
- * interrupts the thread that installs the pages, and the install also fails with an {@link
- * IOException}.
+ * <p>All pages of one install come from the same member. If that member does not respond, the
+ * install fails with an {@link IOException}. If the leader changes during an install, the
+ * replicated log interrupts the thread that installs the pages, and the install also fails with an
+ * {@link IOException}.
  *
  * <p>The log position of the replica changes only with the last page. A restore installs a backup
  * in the same way.
  *
- * @param <K> the type of the key by which the rows are ordered; a page contains the rows after a
- *     key
+ * @param <K> the type of the sort key by which the rows are ordered; a page contains the rows after
+ *     a given sort key
  * @param <P> the type of a page of rows
  */
 public final class MissedStateFetcher<K, P extends MissedStateFetcher.Page<K>> {
   /** The maximum number of rows in a page. Each page is written in one transaction. */
   public static final int PAGE_ROWS = 5_000;
 
-  /** A page: rows of another member in the order of their keys. */
+  /** A page: rows of another member in the order of their sort keys. */
   public interface Page<K> {
     /** Whether the other member has no rows after this page. */
     boolean complete();
 
-    /** The key of the last row in this page, or null if the page has no rows. */
+    /** The sort key of the last row in this page, or null if the page has no rows. */
     @Nullable K lastKey();
   }
 
   /** Requests a page from a member. */
   @FunctionalInterface
   public interface Source<K, P> {
-    /** Returns the first rows after a key, at most {@link #PAGE_ROWS} rows. */
+    /** Returns the first rows after a sort key, at most {@link #PAGE_ROWS} rows. */
     P fetch(String member, K after) throws IOException;
   }
 
@@ -57,7 +57,7 @@ public final class MissedStateFetcher<K, P extends MissedStateFetcher.Page<K>> {
   }
 
   /**
-   * Fetches all pages after a key from a member, and installs them.
+   * Fetches all pages after a sort key from a member, and installs them.
    *
    * @return the log position of this replica's state after the last page
    * @throws IOException if a page cannot be fetched, if a page does not continue this replica's

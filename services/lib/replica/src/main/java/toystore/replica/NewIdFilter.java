@@ -48,7 +48,10 @@ public final class NewIdFilter {
             Sql.list(connection, query, row -> row.getObject(1, UUID.class), id, limit));
   }
 
-  /** The first {@link #size} elements are the keys of the ids in memory, in ascending order. */
+  /**
+   * The first {@link #size} elements are the fingerprints ({@link #key}) of the ids in memory, in
+   * ascending order.
+   */
   private final long[] keys;
 
   private int size;
@@ -61,10 +64,11 @@ public final class NewIdFilter {
   }
 
   /**
-   * Creates a filter for the ids in an H2 file, and loads the largest ids into memory. The range
-   * begins after the smallest id that was loaded. If the range began after the largest id, and this
-   * id came from a clock that was far ahead, all ids from correct clocks would be outside of the
-   * range for a long time.
+   * Creates a filter for the ids in an H2 file, and loads the largest ids into memory.
+   *
+   * <p>The covered range of creation times begins after the smallest loaded id. Loading nothing and
+   * beginning after the largest id would not work well: if that id came from a clock that was far
+   * ahead, all ids from correct clocks would be outside of the range for a long time.
    *
    * @param capacity the maximum number of ids in memory
    */
@@ -106,8 +110,9 @@ public final class NewIdFilter {
   }
 
   /**
-   * The creation time of an id, followed by 16 bits that depend on the whole id. If a new id has
-   * the key of a known one, the caller only makes an unnecessary query.
+   * Returns the fingerprint of an id: its creation time, followed by 16 bits of its hash code. If a
+   * new id has the same fingerprint as a known id, the only effect is that the caller makes an
+   * unnecessary query.
    */
   private static long key(UUID id) {
     return (timeMs(id) << 16) | (id.hashCode() & 0xffff);

@@ -10,8 +10,10 @@ import toystore.db.log.threads.PeriodicTask;
 import toystore.runtime.cluster.MemberGroup;
 
 /**
- * Notices that a member without a leader has another history than others. The engines keep such a
- * member out of the group, but it would still answer reads from its own rows.
+ * Detects that this member has no leader and belongs to a different history than another member,
+ * for example because it has missed a restore. The Raft engines keep such a member out of the
+ * group. Without this check, it would still answer reads from its own rows, which may not exist in
+ * the store's current history.
  */
 final class OtherHistoryMonitor implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(OtherHistoryMonitor.class.getName());
@@ -38,7 +40,10 @@ final class OtherHistoryMonitor implements AutoCloseable {
     timer.start(Thread.ofPlatform(), INTERVAL, this::check);
   }
 
-  /** Whether this member has seen another history since it last had a leader. */
+  /**
+   * Returns whether this member has found a member with a different history since it last had a
+   * leader.
+   */
   boolean isDoubtful() {
     return doubtful;
   }

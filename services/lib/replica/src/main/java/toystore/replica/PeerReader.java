@@ -11,16 +11,17 @@ import toystore.settings.StoreConfig;
 /**
  * Reads the data of other members of the group over HTTP.
  *
- * @param settings returns the present settings, whose nodes can change
+ * @param settings returns the current settings; the list of nodes in them can change while this
+ *     node runs
  */
 public record PeerReader(NodeCaller caller, Supplier<StoreConfig> settings) {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /**
-   * Returns the answer of a member.
+   * Sends a request to a member, and returns its answer.
    *
-   * @throws IOException if the member refuses the call or does not answer in time, if the settings
-   *     do not name it, or if the thread is interrupted
+   * @throws IOException if the member refuses the call, does not answer in time or is not in the
+   *     settings, or if the thread is interrupted
    */
   public <A> A ask(String member, CallRequest<?, A> request) throws IOException {
     return ask(member, request, TIMEOUT);
@@ -40,7 +41,8 @@ public record PeerReader(NodeCaller caller, Supplier<StoreConfig> settings) {
     try {
       return config.url(config.node(member));
     } catch (ConfigException e) {
-      // The member may be new. This node learns its address soon.
+      // The member may have just been added. This node will soon learn its address, so report an
+      // ordinary failure that the caller can retry.
       throw new IOException("the address of " + member + " is not known", e);
     }
   }

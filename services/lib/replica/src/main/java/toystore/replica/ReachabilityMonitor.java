@@ -27,9 +27,9 @@ public final class ReachabilityMonitor implements AutoCloseable, LeadershipListe
   private static final Duration TIMEOUT = Duration.ofMillis(250);
 
   /**
-   * A follower that reaches everything checks only once in this number of intervals. A leader
-   * reports a failure only after as many checks, so the followers notice first if it affects all
-   * members.
+   * The number of consecutive checks that must fail before a leader reports a failure. It is also
+   * the number of intervals between two checks of a follower that reaches all services. If a
+   * failure affects all members, the followers therefore report it before the leader does.
    */
   static final int PATIENCE = 3;
 
@@ -51,7 +51,10 @@ public final class ReachabilityMonitor implements AutoCloseable, LeadershipListe
   private String missingBefore = "";
   private int failures;
 
-  /** Starts to check the other group and the front ends. */
+  /**
+   * Starts to check the front ends and the other replicated group: the catalog for an order
+   * replica, and the order replicas for a catalog replica.
+   */
   public static ReachabilityMonitor start(
       Node node, Replica<?> replica, NodeCaller caller, String otherName, LeaderClient other) {
     ReachabilityMonitor monitor =
@@ -73,7 +76,10 @@ public final class ReachabilityMonitor implements AutoCloseable, LeadershipListe
     return monitor;
   }
 
-  /** The only member of a group checks nothing, because no other member could lead. */
+  /**
+   * Wraps a service so that it is not probed, and is regarded as reachable, while this node is the
+   * only member of its group. No other member could take over leadership anyway.
+   */
   private static Service unlessAlone(Node node, Supplier<Service> present) {
     return new Service(
         present.get().name(),
@@ -87,11 +93,14 @@ public final class ReachabilityMonitor implements AutoCloseable, LeadershipListe
     this.report = report;
     this.needed = List.copyOf(needed);
     this.interval = interval;
-    // The first check waits too, so that it does not slow down the start of the node.
+    // Pause before the first check too, so that the check does not slow down the start of the node.
     timer.start(Thread.ofVirtual(), pause(), this::pause, this::check);
   }
 
-  /** A service that answers if at least one of its nodes does, whatever the answer is. */
+  /**
+   * Returns a service that is regarded as reachable if at least one of its nodes answers, even with
+   * an error.
+   */
   static Service anyNode(String name, NodeCaller caller, List<String> urls) {
     return new Service(
         name,
@@ -118,7 +127,11 @@ public final class ReachabilityMonitor implements AutoCloseable, LeadershipListe
     }
   }
 
-  /** The other group may have lost its leader with the same host. */
+  /**
+   * Notes that this member leads, and starts a search for the leader of the other group. If this
+   * group's previous leader was lost because its host failed, the other group's leader may have
+   * been on the same host.
+   */
   @Override
   public void leadershipStarted(long term) {
     leads = true;
@@ -151,7 +164,10 @@ public final class ReachabilityMonitor implements AutoCloseable, LeadershipListe
     }
   }
 
-  /** The names of the services that do not answer. */
+  /**
+   * Probes all needed services. Returns the names of those that do not answer, or an empty string
+   * if all answer.
+   */
   private String findMissing() throws InterruptedException {
     StringBuilder missing = new StringBuilder();
     for (Service service : needed) {

@@ -31,8 +31,10 @@ import toystore.node.rpc.CallServer;
  * <p>These rules do not apply to requests that compare or copy replicas, because such a request
  * asks for the rows of one particular replica.
  *
- * <p>For products, the leader must have led in one term from the start of the request until a
- * barrier completed. A deposed leader may have applied changes that it has not published.
+ * <p>Products fall under the last rule. The leader must have led in the same term from the start of
+ * the request until the group has confirmed its leadership. Having applied all committed entries is
+ * not enough, because a deposed leader may have applied changes that it has not yet made visible to
+ * clients.
  */
 public final class ReadGuard implements CallServer.Leadership {
   private final String node;
@@ -42,8 +44,11 @@ public final class ReadGuard implements CallServer.Leadership {
   private volatile Preparation preparation = () -> {};
 
   /**
-   * @param isOfStore whether this member is known to have the history of the store
-   * @param differs whether it has other rows than the majority
+   * Creates the guard of one member.
+   *
+   * @param isOfStore whether this member is known to belong to the current history of the store,
+   *     that is, has not missed a restore
+   * @param differs whether the rows of this member differ from those of the majority
    */
   ReadGuard(String node, ReplicatedLog log, BooleanSupplier isOfStore, BooleanSupplier differs) {
     this.isOfStore = isOfStore;
@@ -53,10 +58,11 @@ public final class ReadGuard implements CallServer.Leadership {
   }
 
   /**
-   * Must precede each read for a client that any member may answer.
+   * Refuses a client's read if this member has diverged. Must be called before each read that any
+   * member may answer.
    *
-   * @throws ApiException with status 503 if this member has other rows than the majority. A front
-   *     end then asks the next member
+   * @throws ApiException with status 503 if the rows of this member differ from those of the
+   *     majority. The front end then asks the next member
    */
   public void admitClient() {
     if (differs.getAsBoolean()) {
@@ -64,13 +70,16 @@ public final class ReadGuard implements CallServer.Leadership {
     }
   }
 
-  /** What a leader must have done before it answers. */
+  /** Work that a leader must complete before it answers a request. */
   @FunctionalInterface
   public interface Preparation {
     void complete() throws Exception;
   }
 
-  /** Sets what runs before the work of {@link #ifLeading}, so it must be cheap once done. */
+  /**
+   * Sets the preparation that {@link #ifLeading} runs before every request. The preparation must
+   * return quickly once its work has been done.
+   */
   public void prepareLeaderBy(Preparation preparation) {
     this.preparation = preparation;
   }
@@ -85,8 +94,11 @@ public final class ReadGuard implements CallServer.Leadership {
   /**
    * Reads a row that never changes. If this member does not have the row, it might not have applied
    * the latest entries yet. This method then waits until the member has applied all entries that
-   * were committed when the method was called, and looks for the row again. So does a member that
-   * may have missed a restore, because the store gives its numbers to other rows.
+   * were committed when the method was called, and looks for the row again.
+   *
+   * <p>A member that may have missed a restore always waits, even if it has the row. After a
+   * restore, the store reuses numbers such as order numbers, so this member's row with that number
+   * could be the wrong row.
    *
    * @return the row, or null if the row did not exist when this method was called
    * @throws ApiException with status 503 if no leader confirms the commit index within the timeout
@@ -101,7 +113,10 @@ public final class ReadGuard implements CallServer.Leadership {
     return lookup.find();
   }
 
-  /** Admits a client's read of rows, and waits until this member has all committed entries. */
+  /**
+   * Prepares a client's read of a listing: calls {@link #admitClient}, and then waits until this
+   * member has applied all committed entries.
+   */
   public void awaitCurrent(CallContext call, Duration timeout) throws Exception {
     admitClient();
     call.await(this::awaitAllCommitted, timeout);
@@ -117,7 +132,10 @@ public final class ReadGuard implements CallServer.Leadership {
     awaitAllCommitted(log, timeout);
   }
 
-  /** Like {@link #awaitAllCommitted}, but waits only briefly, and returns false for status 503. */
+  /**
+   * Waits like {@link #awaitAllCommitted}, but only briefly. Returns true on success, and false
+   * where that method would throw an exception with status 503.
+   */
   public boolean isSoonCurrent(CallContext call) throws Exception {
     try {
       call.await(this::awaitAllCommitted, CallContext.SHORT_WAIT);

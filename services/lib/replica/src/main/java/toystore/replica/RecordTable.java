@@ -23,9 +23,10 @@ import toystore.internal.codec.RecordShape;
 import toystore.protocol.api.Coded;
 
 /**
- * Reads and writes records as the rows of a table. Each field is the column with its name in snake
- * case. A nested record contributes its own columns, unless it may be null: then it must be a
- * {@link CborRecord}, and is one binary column. A {@link Coded} enum is a number.
+ * Reads and writes Java records as the rows of a table. Each field is stored in the column that has
+ * the field's name in snake case. The fields of a nested record become columns of the same table. A
+ * nested record that may be null is an exception: it must be a {@link CborRecord}, and is stored in
+ * one binary column. A {@link Coded} enum is stored as its number.
  *
  * @param <R> the type of a row
  */
@@ -62,17 +63,23 @@ public final class RecordTable<R extends Record> {
     this.insert = new BulkInsert<>(table, columns, this::bind);
   }
 
-  /** Gives fields other columns, for example because SQL reserves their names. */
+  /**
+   * Returns a copy of this mapping that uses other column names for some fields, for example
+   * because their default names are reserved words in SQL.
+   */
   public RecordTable<R> withColumns(Map<String, String> columnByField) {
     return new RecordTable<>(table, type, Map.copyOf(columnByField), binary);
   }
 
-  /** Names the fields that are hex digits in the record and bytes in the table. */
+  /**
+   * Returns a copy of this mapping in which the given fields are hex strings in the record, but are
+   * stored as bytes in the table.
+   */
   public RecordTable<R> withBinary(String... fields) {
     return new RecordTable<>(table, type, renamed, Set.of(fields));
   }
 
-  /** Inserts rows whose keys the table does not contain. */
+  /** Inserts rows whose primary keys are not in the table yet. */
   public void insert(Connection transaction, List<R> rows) throws SQLException {
     insert.write(transaction, rows);
   }
@@ -105,7 +112,10 @@ public final class RecordTable<R extends Record> {
         parameters);
   }
 
-  /** Like {@link #select} for clauses that at most one row meets. Returns null if none does. */
+  /**
+   * Returns the row that matches the clauses, or null if no row matches. The clauses are as for
+   * {@link #select}, and must match at most one row.
+   */
   public @Nullable R find(Connection connection, String clauses, Object... parameters)
       throws SQLException {
     List<R> found = select(connection, clauses, parameters);
@@ -120,7 +130,10 @@ public final class RecordTable<R extends Record> {
                 : Stream.of(field.column()));
   }
 
-  /** Returns the index of the parameter after those of this record. */
+  /**
+   * Binds the fields of a record to consecutive parameters, beginning at {@code first}. Returns the
+   * index of the next unbound parameter.
+   */
   private int bind(PreparedStatement statement, int first, Record row) throws SQLException {
     int next = first;
     for (RecordShape.Field field : RecordShape.of(row.getClass()).fields()) {

@@ -21,9 +21,15 @@ import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology;
 
-/** Sends requests to the other members of the group while this member's log is stopped. */
+/**
+ * Sends the requests with which this member rejoins its group to the other members, while this
+ * member's own Raft log is not running.
+ */
 final class RejoinPeers implements ReplicaJoin.Peers {
-  /** One missed answer ends a heal, and the first TLS handshake of a process can take seconds. */
+  /**
+   * The time limit for a question to another member. It is generous, because one missing answer
+   * makes {@code toyctl heal} fail, and the first TLS handshake of a process can take seconds.
+   */
   private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(5);
 
   private static final Duration FENCE_TIMEOUT = Duration.ofSeconds(10);
@@ -58,7 +64,10 @@ final class RejoinPeers implements ReplicaJoin.Peers {
    */
   record Committed(String leader, long index) {}
 
-  /** The call with which a member of a group asks the leader of that group for a no-op entry. */
+  /**
+   * Returns the call with which a member of a group asks the leader of that group to commit a no-op
+   * entry.
+   */
   static Call<Fence, Committed> call(Role group) {
     return Call.message(
         "/rejoin", Fence.class, Committed.class, PeerRole.valueOf(group.name()), LEADER_ONLY);

@@ -120,11 +120,11 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
   }
 
   /**
-   * Opens the H2 file of a node and starts the node's log. Rebuilds damaged or missing files if a
-   * rebuild is safe. Some arguments of the process ask for other work on the files, and end the
-   * process ({@link ReplicaOpening}).
+   * Opens the H2 file of a node and starts the node's Raft log. Rebuilds damaged or missing files
+   * if a rebuild is safe. If the command line requests a maintenance task instead, such as a
+   * restore, this method performs that task and ends the process ({@link ReplicaOpening}).
    *
-   * @param engines the engines, of which the settings select one
+   * @param engines the available engines; the settings select one of them
    * @param name the name of the H2 file in the node's directory
    * @param state a function that loads the state. Its arguments are the open H2 file and the policy
    *     for writing changes to the file
@@ -174,7 +174,12 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
     return MemberGroup.of(node.config(), node.self(), founding, groupId);
   }
 
-  /** Only a leader shows that a majority has the history of this member. */
+  /**
+   * Returns whether this member is known to belong to the current history of the store. Only a
+   * leader is evidence of this, because a leader needs a majority with the same history. So this
+   * member must have a leader now, or must have caught up with a leader earlier and have found no
+   * member with a different history since.
+   */
   private boolean isOfStore() {
     return (catchUp.caughtUp() && !otherHistory.isDoubtful()) || log.status().leader() != null;
   }
@@ -199,16 +204,19 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
   }
 
   /**
-   * Halts this node, and keeps the store from starting until an operator heals it. Does nothing in
-   * a store with further replicas.
+   * Halts this node, and keeps the store from starting until an operator has run {@code toyctl
+   * heal}. Has an effect only in a store with exactly one order replica and one catalog replica,
+   * both on the same host.
    *
-   * @param loss what shows that the order replica has lost acknowledged changes
+   * @param loss a description of the evidence that the order replica has lost acknowledged changes
    */
   public void requireHeal(String loss) {
     Rescues rescues = new Rescues(node.config(), ReplicaOpening.dataDirectory(node));
     if (rescues.healsBothGroups()) {
       try {
-        // New records would soon hide the loss from the next start.
+        // Write a recovery plan, which keeps all nodes from starting. If the store simply
+        // restarted, the order log would soon grow past its old end again, and a later start could
+        // not detect the loss.
         new RecoveryFiles(ReplicaOpening.dataDirectory(node)).writePlan(NodeChanges.NONE);
         node.ending()
             .halt(
@@ -237,8 +245,8 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
   }
 
   /**
-   * The index of the last entry in this node's own log when the node started, or -1 if the log was
-   * empty.
+   * The index of the last entry in this node's own Raft log when the node started, or -1 if that
+   * log was empty.
    */
   public long logEnd() {
     return logEnd;
@@ -282,8 +290,9 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
   }
 
   /**
-   * Sets whether this member has other rows than the majority. It then leaves the lead and the
-   * reads of clients to the others, but still votes and stores.
+   * Sets whether the rows of this member differ from those of the majority. A member that differs
+   * gives up leadership and refuses the reads of clients, but it still votes and stores log
+   * entries.
    */
   public void setDiffers(boolean differs) {
     this.differs = differs;

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogListener;
 
 /**
- * Passes leadership changes of the log to the listeners of a node, and halts the node after a fatal
- * error of the log.
+ * Passes the leadership changes of the replicated log to the listeners of a node, and halts the
+ * node after a fatal error of that log.
  */
 final class ReplicaEvents implements LogListener {
   private static final System.Logger LOG = System.getLogger(ReplicaEvents.class.getName());
@@ -35,16 +35,17 @@ final class ReplicaEvents implements LogListener {
   /**
    * The leader that this member learned of last.
    *
-   * @param sinceMs the wall clock of this node at that moment, in milliseconds since 1970
+   * @param sinceMs the time at which this member learned of the leader, by this node's wall clock,
+   *     in milliseconds since 1970
    */
   record LeaderChange(String leader, long term, long sinceMs) {}
 
   /**
-   * Creates the events of one member.
+   * Creates the receiver of the events of one member.
    *
    * @param node the name of the node
    * @param halt ends the process; receives the reason and its cause
-   * @param syncTimes receives the duration of each fsync of the log, in nanoseconds
+   * @param syncTimes receives the duration of each fsync of the Raft log, in nanoseconds
    * @param serves see {@link LogListener#serves}
    */
   ReplicaEvents(
@@ -59,9 +60,10 @@ final class ReplicaEvents implements LogListener {
   }
 
   /**
-   * Adds a listener, and notifies it at once of the leader that this member knows, and if this
-   * member already leads. Every listener is notified of each leadership exactly once, and listeners
-   * are notified in the order in which they were added.
+   * Adds a listener. If a leader is already known, the listener receives {@code leaderChanged} at
+   * once. If this member already leads, it also receives {@code leadershipStarted}. Every listener
+   * is notified exactly once of each term in which this member leads. Listeners are notified in the
+   * order in which they were added.
    */
   void add(LeadershipListener listener) {
     synchronized (lock) {

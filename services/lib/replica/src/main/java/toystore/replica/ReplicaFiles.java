@@ -12,8 +12,9 @@ import toystore.db.log.LogStorageException;
 import toystore.db.log.files.DurableFiles;
 
 /**
- * Finds out whether the next start of a replica would find the files that it writes now. A copy at
- * the same path is another file, because the process does not write to it.
+ * Checks that the H2 file and the Raft log which a running replica writes are still at their paths,
+ * so that the next start will find them. A copy that was put at the same path does not pass the
+ * check, because the process keeps writing to the original.
  */
 final class ReplicaFiles {
   private final Path database;
@@ -22,7 +23,7 @@ final class ReplicaFiles {
   private final Object raftKey;
   private final BooleanSupplier logHasFiles;
 
-  /** Remembers which H2 file and which Raft directory have these paths now. */
+  /** Records the identities of the H2 file and the Raft directory that are at these paths now. */
   ReplicaFiles(Path database, Path raft, BooleanSupplier logHasFiles) {
     this.database = database;
     this.raft = raft;
@@ -32,9 +33,10 @@ final class ReplicaFiles {
   }
 
   /**
-   * Names what is missing, or returns null if nothing is.
+   * Returns a phrase that describes the missing files, such as "its Raft log", or null if no file
+   * is missing.
    *
-   * @throws LogStorageException if that cannot be known now
+   * @throws LogStorageException if the files cannot be checked now
    */
   @Nullable String missing() {
     boolean hasLog = raftKey.equals(key(raft)) && logHasFiles.getAsBoolean();
@@ -44,7 +46,10 @@ final class ReplicaFiles {
     return hasLog ? "its H2 file" : "its files";
   }
 
-  /** A copy of the log lacks the last votes and entries, so no member may start with it. */
+  /**
+   * Renames the Raft directory if it has been replaced by a copy. The copy lacks the latest votes
+   * and entries, so the member must never start with it.
+   */
   void quarantineCopiedLog() throws IOException {
     Object present = key(raft);
     if (present != null && !present.equals(raftKey)) {
@@ -52,7 +57,10 @@ final class ReplicaFiles {
     }
   }
 
-  /** The identity of a file, or null if there is none at this path. */
+  /**
+   * Returns the identity of the file at this path (on Unix, its device and inode), or null if no
+   * file is there.
+   */
   private static @Nullable Object key(Path path) {
     try {
       Object key = Files.readAttributes(path, BasicFileAttributes.class).fileKey();

@@ -18,8 +18,9 @@ import toystore.settings.StoreConfig;
 import toystore.settings.Topology;
 
 /**
- * The group to which a node belongs and the settings of the node's log, derived from the settings
- * of the store. The files of the node have the id of the group ({@link MemberStorage#group}).
+ * The group to which a node belongs and the settings of the node's Raft log, both derived from the
+ * settings of the store. The id of the group here is only a default. The real id is stored with the
+ * node's files ({@link MemberStorage#group}).
  */
 record ReplicaGroup(LogGroup log, LogSettings settings) {
   /**
@@ -40,7 +41,10 @@ record ReplicaGroup(LogGroup log, LogSettings settings) {
         settings(config.raft(), self, members, certificate));
   }
 
-  /** A group of which this member is the only one, whichever members its log names. */
+  /**
+   * Returns a group whose only member is {@code self}. The group is marked as changed, so an engine
+   * accepts a Raft log that lists other members.
+   */
   static LogGroup alone(UUID id, Member self) {
     return new LogGroup(id, self, List.of(self), true);
   }
@@ -50,9 +54,9 @@ record ReplicaGroup(LogGroup log, LogSettings settings) {
   }
 
   /**
-   * Derives the settings of a node's log. If all members start together, the member with the
+   * Derives the settings of a node's Raft log. If all members start together, the member with the
    * highest id should win the first election. Every other member therefore waits longer before its
-   * first election: one step more for each member with a higher id.
+   * first election: one {@code firstElectionStep} more for each member with a higher id.
    */
   private static LogSettings settings(
       RaftSettings raft,

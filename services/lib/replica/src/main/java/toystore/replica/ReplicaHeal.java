@@ -9,7 +9,8 @@ import toystore.replica.MemberStorage.Ready;
 import toystore.replica.StartDecision.RefusedException;
 
 /**
- * The start that {@code toyctl heal} requests for a member whose normal start is refused.
+ * Prepares the files of a member for the special start that {@code toyctl heal} requests. An
+ * operator uses this command if the normal start of the member is refused.
  *
  * @param <S> the type of the state to which the log applies its entries
  */
@@ -21,14 +22,14 @@ record ReplicaHeal<S extends ReplicatedState>(
   private static final System.Logger LOG = System.getLogger(ReplicaHeal.class.getName());
 
   /**
-   * Prepares the files of a member that has lost its log. Only an operator may request such a
+   * Prepares the files of a member that has lost its Raft log. Only an operator may request such a
    * start.
    *
    * @throws StorageException if the member cannot be healed now
    */
   Ready<S> heal() {
-    // The marker is created first, so that a normal start after a failed attempt creates no new
-    // member.
+    // Create the membership marker first. If the heal then fails, the marker keeps a later normal
+    // start from treating this node as a new member that has never voted.
     if (storage.group().hasOneMember()) {
       storage.marker().create();
       return healOnlyMember();
@@ -38,8 +39,8 @@ record ReplicaHeal<S extends ReplicatedState>(
   }
 
   /**
-   * Starts the only member of a group with what is left of its files: the H2 file, and the intact
-   * entries of the log that continue it. Later changes are lost.
+   * Opens the remaining files of a group's only member: the H2 file, and the intact entries of the
+   * Raft log that follow the last change in that file. Later changes are lost.
    */
   private Ready<S> healOnlyMember() {
     try {

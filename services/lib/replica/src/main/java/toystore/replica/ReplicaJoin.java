@@ -21,12 +21,14 @@ import toystore.runtime.cluster.MemberGroup;
 import toystore.settings.Founding;
 
 /**
- * Brings a member into a group that has begun without it, or whose log it has lost. {@link
- * MemberRejoin} proves why that is safe. One object serves one start of a member.
+ * Brings a member into a running group, either because the group was founded without this member,
+ * or because the member has lost its Raft log. {@link MemberRejoin} describes the steps and proves
+ * that they are safe. Each start of a member uses a new instance.
  *
  * @param <S> the type of the state to which the log applies its entries
  * @param peers sends requests to the other members
- * @param founders begins to exchange records with other new or restored members
+ * @param founders opens the channel through which new or restored members agree on the id of their
+ *     group ({@link GroupFounding})
  */
 record ReplicaJoin<S extends ReplicatedState>(
     MemberStorage<S> storage,
@@ -41,7 +43,10 @@ record ReplicaJoin<S extends ReplicatedState>(
     MemberGroup group(String member) throws IOException;
   }
 
-  /** See {@link GroupFounding#await}. */
+  /**
+   * Agrees with the other members on the id of a new group. Returns null if the group has been
+   * founded without this member. See {@link GroupFounding#await}.
+   */
   @Nullable Founding agreeOnGroup(Founding own) {
     try (GroupFounding.Peers open = founders.get()) {
       Duration patience = own.restored() ? timeouts.restoredGroup() : timeouts.newGroup();
@@ -51,7 +56,10 @@ record ReplicaJoin<S extends ReplicatedState>(
     }
   }
 
-  /** Returns the name of a member from which this one may fetch rows. */
+  /**
+   * Checks that another member has the same group id as this member, so that rows may be fetched
+   * from it. Returns the given name.
+   */
   String requireSameGroup(String member) throws IOException {
     if (!peers.group(member).group().equals(storage.group().id())) {
       throw new IOException(member + " has another history");
@@ -60,17 +68,19 @@ record ReplicaJoin<S extends ReplicatedState>(
   }
 
   /**
-   * Joins a group that began without this new or restored member. If the host of this member was
-   * lost with all its disks, the member has forgotten its votes. No file shows this, so every such
-   * member joins like one that has lost its log, which is also safe for a new member.
+   * Joins a group that was founded without this new or restored member.
+   *
+   * <p>The member may only seem to be new. If its host was lost with all its disks, it has
+   * forgotten its earlier votes, and no file reveals that. The member therefore always joins by the
+   * procedure for a lost Raft log, which is also safe for a member that is really new.
    */
   Ready<S> joinGroup() {
     LOG.log(
         Level.WARNING,
         "the group of {0} has begun without it; it joins like a member that has lost its log",
         storage.node());
-    // If this start fails, the next one must not take the files that are left for those of a
-    // member.
+    // Record first that a join is in progress. If this start fails, the next start must resume the
+    // join, and must not mistake the leftover files for those of a full member.
     storage.marker().createForJoining();
     long deadline = System.nanoTime() + timeouts.rebuild().toNanos();
     while (true) {
@@ -91,15 +101,17 @@ record ReplicaJoin<S extends ReplicatedState>(
   }
 
   /**
-   * Prepares the files of a member so that it can rejoin its group. The remains of the log are
-   * quarantined. So is the H2 file, unless it {@linkplain #doubtAbout can be trusted}.
+   * Prepares the files of a member so that it can rejoin its group. Quarantines (renames) any
+   * remaining files of the Raft log. Also quarantines the H2 file, unless it {@linkplain
+   * #doubtAbout can be trusted}.
    */
   Ready<S> rejoin() {
     try {
       MemberRejoin.RejoinPoint point =
           MemberRejoin.findRejoinPoint(storage.group(), peers, timeouts.rejoin());
       MemberGroup store = groupOfOthers(point.leader());
-      // The H2 file goes first, because only the other files show whether it can be trusted.
+      // Deal with the H2 file first. Deciding whether it can be trusted needs the old Raft log and
+      // the old founding.json, and the next steps replace both.
       DataFile.Opened<S> opened = openForRejoin(store, point);
       try {
         if (Files.exists(storage.raft())) {
@@ -132,7 +144,11 @@ record ReplicaJoin<S extends ReplicatedState>(
     }
   }
 
-  /** The position and the term of a member of another group say nothing about this one. */
+  /**
+   * Returns the leader's description of its group, after checking that all other members have the
+   * same group id. The rejoin relies on their log positions and terms, which would be meaningless
+   * if they came from a different group.
+   */
   private MemberGroup groupOfOthers(String leader) throws IOException {
     MemberGroup store = peers.group(leader);
     for (Member other : storage.group().self().others(storage.group().members())) {
@@ -162,7 +178,10 @@ record ReplicaJoin<S extends ReplicatedState>(
     return storage.data().open();
   }
 
-  /** Why the rows of the H2 file may differ from the first rows of the group, or null. */
+  /**
+   * Returns the reason why the H2 file cannot be trusted, or null if it can. The file can be
+   * trusted only if it certainly contains an earlier state of the group's current history.
+   */
   private @Nullable String doubtAbout(
       DataFile.Opened<S> opened, MemberGroup store, MemberRejoin.RejoinPoint point) {
     Founding own = Founding.read(storage.home());

@@ -22,8 +22,8 @@ import toystore.node.metrics.Meters;
 import toystore.node.metrics.TimerBuckets;
 
 /**
- * The metrics of one member of a group: its log, and the H2 file that follows the log. They are the
- * same with both engines.
+ * The metrics of one member of a group, which describe its Raft log and its H2 file. The metrics
+ * are the same for both engines.
  */
 final class ReplicaMetrics {
   private final MeterRegistry registry;
@@ -59,7 +59,7 @@ final class ReplicaMetrics {
     syncTime.record(nanos, NANOSECONDS);
   }
 
-  /** Registers the gauges of the log. */
+  /** Registers the gauges of the Raft log. */
   void show(ReplicatedLog log) {
     gauge("toystore.raft.term", "The current term.", () -> log.status().term());
     gauge(
@@ -80,7 +80,9 @@ final class ReplicaMetrics {
         () -> log.leads() ? 1 : 0);
   }
 
-  /** Registers the gauges of another member, unless they exist. */
+  /**
+   * Registers the gauge for the replication lag of another member, unless it is already registered.
+   */
   void showLag(ReplicatedLog log, String peer) {
     if (peers.add(peer)) {
       Meters.gauge(
@@ -121,7 +123,10 @@ final class ReplicaMetrics {
     database.measureReaders(new MicrometerMetricsTrackerFactory(registry));
   }
 
-  /** Returns NaN until the first measurement. */
+  /**
+   * Returns one value from the latest measurement of the disk usage, or NaN before the first
+   * measurement.
+   */
   private static double bytes(DiskUsage disk, ToLongFunction<NodeDetails.Storage> value) {
     NodeDetails.Storage latest = disk.latest();
     return latest == null ? Double.NaN : value.applyAsLong(latest);

@@ -22,19 +22,20 @@ import toystore.settings.ReplicationSettings.Engine;
 import toystore.settings.Role;
 
 /**
- * Does with the files of a member what the arguments of its process ask for.
+ * Prepares the files of a member in the way that the command line of its process requests.
  *
  * <ul>
  *   <li>Without an argument, {@link ReplicaStartup} prepares a normal start.
  *   <li>With {@code --heal yes}, {@link ReplicaHeal} prepares the start of a member that has lost
- *       its log.
- *   <li>With {@code --convert-to ENGINE}, {@link EngineConversion} moves the log to another engine.
+ *       its Raft log.
+ *   <li>With {@code --convert-to ENGINE}, {@link EngineConversion} moves the Raft log to another
+ *       engine.
  *   <li>With {@code --restore DIR}, {@link ReplicaRestore} creates the files from a backup.
  *   <li>With {@code --recover TASK}, {@link ReplicaRecovery} or {@link ReplicaRebuild} does this
- *       member's part of a recovery.
+ *       member's part of a recovery, in which the member continues without the rest of its group.
  * </ul>
  *
- * <p>The last three end the process.
+ * <p>In the last three cases, the process then exits instead of starting the member.
  *
  * @param <S> the type of the state to which the log applies its entries
  */
@@ -54,7 +55,8 @@ final class ReplicaOpening<S extends ReplicatedState> {
   }
 
   /**
-   * Returns the open files with which the member starts, unless the process ends.
+   * Returns the open files with which the member starts. For a conversion, a restore or a recovery,
+   * this method ends the process instead of returning.
    *
    * @param raft the directory of the member's Raft log
    * @param caller sends requests to the other members
@@ -72,7 +74,8 @@ final class ReplicaOpening<S extends ReplicatedState> {
     LogGroup members = task == null ? group : ReplicaGroup.alone(group.id(), group.self());
     LogMove move = new LogMove(raft);
     if (task != null) {
-      // This completes a renaming that a crash has interrupted.
+      // Called for its side effect: if a crash has interrupted the replacement of the Raft
+      // directory, this call completes it.
       var _ = move.present();
     }
     Engine engine = target == null ? selected() : move.present();
@@ -130,19 +133,27 @@ final class ReplicaOpening<S extends ReplicatedState> {
     } else if (task == RecoveryFiles.Task.CHECK) {
       recovery.check(remains, reconciliation);
     } else {
-      // With another id, both engines ignore the members that the recovery leaves behind.
+      // The recovered group gets a new id. Both engines ignore members with another group id, so
+      // the former members cannot disturb the new group.
       LogGroup next = ReplicaGroup.alone(UUID.randomUUID(), storage.group().self());
       recovery.recover(heal, next, task, reconciliation);
     }
   }
 
-  /** In a recovery, toyctl chooses what to restore, because it knows the state of both groups. */
+  /**
+   * Returns the advice for the operator that is added to the message of a refused start. During a
+   * recovery, the advice contains no specific restore command. There toyctl chooses the command,
+   * because it knows the state of both the order replicas and the catalog.
+   */
   private ReplicaRemains.Remedies remedies(boolean inRecovery) {
     return new ReplicaRemains.Remedies(
         rescues.heal(node.self()), inRecovery ? Rescues.RESTORE : rescues.withBackup(node.self()));
   }
 
-  /** The status of a node that waits for other members before it has a group. */
+  /**
+   * Returns the status that this node reports while it waits for the other members to found its
+   * group.
+   */
   private NodeStatus waiting() {
     return NodeStatus.withoutLog(
         node.name(),

@@ -20,38 +20,43 @@ import toystore.settings.NodeChanges;
 import toystore.settings.RecoveryFiles;
 
 /**
- * Gives the only member of a group a new H2 file, from a backup and what is left of its own files.
- * The new file is built beside the old one and replaces it in one step, so an interrupted rebuild
- * can begin again.
+ * Builds a new H2 file for the only member of a group, from a backup and from the intact parts of
+ * the member's own files. The new file is built beside the old file and replaces it atomically, so
+ * an interrupted rebuild can be started again.
  *
  * @param <S> the type of the state to which the log applies its entries
  */
 public final class ReplicaRebuild<S extends ReplicatedState> {
-  /** The recovery of a state whose rows a backup can replace. */
+  /** The additional recovery steps of a service whose state can be rebuilt from a backup. */
   public interface FromBackup<S> extends ReplicaRecovery.Reconciliation<S> {
-    /** Whether an intact state has all that the backup has. */
+    /** Returns whether an intact state already contains all rows of the backup. */
     boolean contains(S state, BackupManifest backup);
 
     /**
-     * Fills an empty state, and fails unless its sources are from one history.
+     * Fills an empty state from the backup, the old H2 file and the Raft log. Fails unless these
+     * sources belong to the same history.
      *
-     * @param old the present H2 file, or null if it is missing or does not open
+     * @param old the member's existing H2 file, or null if that file is missing or cannot be opened
      */
     Outcome rebuild(S empty, Path backup, @Nullable Database old, LogRemains log)
         throws IOException;
   }
 
-  /** A log that may be damaged. */
+  /** Provides the intact entries of a Raft log that may be damaged. */
   @FunctionalInterface
   public interface LogRemains {
-    /** Consecutive intact entries, if possible with this one. */
+    /**
+     * Returns a run of consecutive intact entries. If possible, the run includes the entry at
+     * {@code index}.
+     */
     CheckedLogFiles.Intact from(long index) throws IOException;
   }
 
   /**
-   * What a rebuild has found.
+   * The result of a rebuild.
    *
-   * @param logContinues whether the Raft log belongs after the new state
+   * @param logContinues whether the existing Raft log continues the new state without a gap; if
+   *     not, the log is quarantined
    */
   public record Outcome(boolean logContinues, List<String> warnings) {}
 
@@ -70,7 +75,10 @@ public final class ReplicaRebuild<S extends ReplicatedState> {
     this.backup = backup;
   }
 
-  /** Fails unless the H2 file is intact and has all that the backup has. Moves no file. */
+  /**
+   * Checks that no rebuild is needed: fails unless the H2 file is intact and contains all rows of
+   * the backup. Moves no file.
+   */
   void requireNeedless() throws IOException {
     BackupManifest manifest = BackupFiles.open(backup).manifest();
     DataFileState found =
@@ -91,7 +99,9 @@ public final class ReplicaRebuild<S extends ReplicatedState> {
 
   void run(RecoveryFiles files) throws IOException {
     Path work = raft.resolveSibling("rebuild");
-    // A damaged length in the old file ends the process. The next one does without that file.
+    // A damaged length field in the old H2 file can make H2 run out of memory, which ends the
+    // process. This record lets the next attempt recognize such a crash, and rebuild without
+    // reading the old file.
     OpeningRecord reading = new OpeningRecord(work.resolve("old"));
     boolean unreadable = reading.showsDamage();
     DurableFiles.deleteTree(work);
@@ -108,7 +118,9 @@ public final class ReplicaRebuild<S extends ReplicatedState> {
         var _ = empty.state().persist().join();
       }
 
-      // No node may start with the new file before the stock is counted, and the operator is told.
+      // Write the recovery plan and the warnings before the new file replaces the old file. The
+      // plan keeps all nodes from starting until the stock has been recounted and the operator has
+      // been shown the warnings.
       files.writePlan(NodeChanges.NONE);
       files.warn(outcome.warnings());
       if (!outcome.logContinues() && Files.exists(raft)) {

@@ -17,28 +17,33 @@ import toystore.replica.engine.LogMove;
 import toystore.settings.RecoveryFiles;
 
 /**
- * Makes a stopped replica the only member of a new group (docs/internals/design/node.md). After an
- * interruption, each step can be repeated: the old log stays until the H2 file has all its entries.
+ * Makes a stopped replica the only member of a new group (docs/internals/design/node.md). Each step
+ * can be repeated after an interruption, because the old Raft log is kept until the H2 file
+ * contains the changes of all its entries.
  *
  * @param <S> the type of the state to which the log applies its entries
  */
 public final class ReplicaRecovery<S extends ReplicatedState> {
   private static final System.Logger LOG = System.getLogger(ReplicaRecovery.class.getName());
 
-  /** Makes the state of one group agree with that of the other group. */
+  /**
+   * The steps of a recovery that are specific to a service. They make the catalog's stock and the
+   * orders agree, because the Raft logs of the two groups may have ended at different times.
+   */
   public interface Reconciliation<S> {
     /**
-     * Fails if {@link #apply} would, and changes nothing.
+     * Fails if {@link #apply} would fail for this state. Changes nothing.
      *
-     * @param complete whether the log has nothing to add to this state
+     * @param complete whether the state already contains the changes of all entries in the Raft log
      * @throws IOException if a row is damaged
      */
     void check(S state, boolean complete) throws IOException;
 
     /**
-     * Changes a state that has applied the whole log, and moves it to a later position.
+     * Reconciles a state that has applied the whole Raft log, and advances the state to a new log
+     * position after the end of that log.
      *
-     * @param term the term of that position
+     * @param term the term of the new position
      */
     void apply(S state, long term, RecoveryFiles.Task task, RecoveryFiles files) throws IOException;
   }
@@ -50,7 +55,10 @@ public final class ReplicaRecovery<S extends ReplicatedState> {
   private final RecoveryFiles files;
 
   /**
-   * @param old the group to which the log belongs, without its other members
+   * Creates the recovery of one replica.
+   *
+   * @param old the group to which the existing Raft log belongs, with this replica as its only
+   *     member
    */
   ReplicaRecovery(
       LogEngine engine, LogGroup old, Path raft, DataFile<S> data, RecoveryFiles files) {
@@ -61,7 +69,10 @@ public final class ReplicaRecovery<S extends ReplicatedState> {
     this.files = files;
   }
 
-  /** Reports where the files end. Fails if they are not intact. */
+  /**
+   * Writes the last log position in this replica's files to the recovery directory, where toyctl
+   * reads it. Fails if the files are not intact.
+   */
   void inspect() throws IOException {
     String node = old.self().name();
     if (!(engine.open(old, raft) instanceof CheckedLogFiles.Intact log) || !data.exists()) {
@@ -82,7 +93,7 @@ public final class ReplicaRecovery<S extends ReplicatedState> {
     }
   }
 
-  /** Fails if {@link #recover} would refuse the files. Moves none of them. */
+  /** Fails if {@link #recover} would refuse the files. Moves no file. */
   void check(ReplicaRemains<S> remains, Reconciliation<S> reconciliation) {
     long logEnd =
         engine.open(old, raft) instanceof CheckedLogFiles.Intact log
@@ -97,16 +108,19 @@ public final class ReplicaRecovery<S extends ReplicatedState> {
           }
         });
     if (found instanceof DataFileState.Damaged damaged) {
-      // The log can rebuild the file. After a refusal, this record would keep the node from
-      // starting.
+      // Mark the H2 file as damaged, so that it will be rebuilt from the Raft log. Do this only
+      // after the check has passed. If the recovery were refused, the mark would keep a node from
+      // starting that could otherwise still run.
       data.recordDamage(damaged.reason());
     }
   }
 
   /**
-   * Applies all entries, committed or not, and begins the log of the new group after them.
+   * Applies all entries of the old Raft log, committed or not. Then creates the Raft log of the new
+   * group, which begins after these entries.
    *
-   * @param heal opens what is left of the files, as for the only member of the old group
+   * @param heal opens the remaining files, treating this replica as the only member of the old
+   *     group
    */
   void recover(
       ReplicaHeal<S> heal, LogGroup next, RecoveryFiles.Task task, Reconciliation<S> reconciliation)
@@ -139,7 +153,9 @@ public final class ReplicaRecovery<S extends ReplicatedState> {
     LogPosition applied = state.recoveredPosition();
     log.readTo((position, command) -> {
       if (position.index() <= applied.index()) {
-        // A state that was fetched from another member can contradict the rest of the log.
+        // Skip the entries that are already applied. Stop if the entry at the applied index has a
+        // different term: the state was then fetched from another member, and the rest of this log
+        // conflicts with it.
         return position.index() < applied.index() || position.equals(applied);
       }
       if (command.length == 0) {

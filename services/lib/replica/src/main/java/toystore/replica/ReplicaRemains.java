@@ -18,18 +18,19 @@ import toystore.db.storage.StorageException;
 import toystore.replica.StartDecision.RefusedException;
 
 /**
- * Finds out what is left of a member's files, and so which remedy a refused start recommends. It
- * moves none of these files.
+ * Examines the files that a member still has after damage or loss. The result determines which
+ * remedy the message of a refused start recommends: a heal or a restore. This class moves none of
+ * the files.
  *
  * @param <S> the type of the state to which the log applies its entries
  */
 record ReplicaRemains<S extends ReplicatedState>(
     MemberStorage<S> storage, Supplier<Remedies> remedies) {
   /**
-   * What a refusal recommends.
+   * The advice that the message of a refused start can give to the operator.
    *
-   * @param heal a command
-   * @param restore a sentence
+   * @param heal the command line that heals this member
+   * @param restore a whole sentence that tells the operator to use a backup
    */
   record Remedies(String heal, String restore) {}
 
@@ -54,9 +55,10 @@ record ReplicaRemains<S extends ReplicatedState>(
   }
 
   /**
-   * Fails unless the only member of a group can be healed. Moves no file.
+   * Returns the condition of the H2 file of a group's only member, or fails if that member cannot
+   * be healed. Moves no file.
    *
-   * @param check receives the state in the H2 file, if the file opens
+   * @param check is called with the state in the H2 file, if the file can be opened
    */
   DataFileState requireHealable(Consumer<S> check) {
     DataFileState dataState = inspectData(check);
@@ -99,14 +101,22 @@ record ReplicaRemains<S extends ReplicatedState>(
     }
   }
 
-  /** The log, or if it is damaged, a copy in this directory of the part that best fits an index. */
+  /**
+   * Returns the Raft log if it is intact. Otherwise copies a run of its intact entries to the
+   * directory {@code trial}, and returns the copy. If possible, that run includes the entry at
+   * {@code index}.
+   */
   CheckedLogFiles.Intact intactEntries(Path trial, long index) throws IOException {
     return storage.openLog() instanceof CheckedLogFiles.Intact log
         ? log
         : salvage(trial, new LogPosition(0, index - 1));
   }
 
-  /** An engine renames the log that it repairs, so it gets a directory of links for this trial. */
+  /**
+   * Lets the engine repair the Raft log as a trial, without touching the real files. An engine
+   * renames the directory that it repairs, so this method gives it a new directory with symbolic
+   * links to the real files.
+   */
   private CheckedLogFiles.Intact salvage(Path trial, LogPosition applied) throws IOException {
     Path links = Files.createDirectories(trial.resolve("log"));
     for (Path entry : StoredFiles.list(storage.raft())) {

@@ -18,11 +18,16 @@ import toystore.internal.message.OrderHead;
 import toystore.internal.stored.backup.BackupManifest;
 import toystore.settings.Founding;
 
-/** A member's part of the restore of a backup. */
+/**
+ * The step of a restore that runs for each member: it creates the member's files from the backup.
+ */
 final class ReplicaRestore {
   private ReplicaRestore() {}
 
-  /** Is the same for backups from which the members get the same rows at the same position. */
+  /**
+   * Returns a text that identifies the restore point of a backup. Two backups give the same text if
+   * a member would get the same rows at the same log position from either of them.
+   */
   static String moment(BackupManifest backup) {
     OrderHead head = backup.head();
     List<Object> ends =
@@ -39,11 +44,12 @@ final class ReplicaRestore {
 
   /**
    * Creates the files of a new member from a backup. The state of the member reads the backup in
-   * {@link ReplicatedState#install}. The member stays stopped, and gets its group at its first
-   * start.
+   * {@link ReplicatedState#install}. The member stays stopped. It agrees with the other members on
+   * the id of their group at its first start.
    *
-   * @param twin a member in the same data directory that has just read this backup, and whose H2
-   *     file this member copies instead; or null
+   * @param twin another member in the same data directory that has just restored this backup, or
+   *     null. If it is given, this member copies that member's H2 file instead of reading the
+   *     backup
    * @throws StorageException if the member already has files, or if the backup is damaged
    */
   static <S extends ReplicatedState> void restore(
@@ -66,7 +72,8 @@ final class ReplicaRestore {
                 : opened.state().recoveredPosition();
         Founding own = Founding.proposed(moment);
         own.write(storage.home());
-        // The log is created last: the member refuses to start with an H2 file but without a log.
+        // Create the Raft log last. A member refuses to start with an H2 file but no Raft log, so
+        // it can never start from an incomplete restore.
         storage
             .engine()
             .createCopy(

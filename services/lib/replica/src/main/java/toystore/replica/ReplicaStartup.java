@@ -18,11 +18,14 @@ import toystore.replica.StartDecision.RefusedException;
 import toystore.settings.Founding;
 
 /**
- * The normal start of a member, also after a crash: opens its files before it takes part in its
- * group. {@link StartPolicy} decides, and this class carries the decisions out. It replaces a
- * damaged H2 file, and fetches what lies between the end of that file and the beginning of the log.
- * A new or restored member first agrees on a group with the others, or may have to {@linkplain
- * ReplicaJoin join} its group.
+ * The normal start of a member, including the start after a crash. It opens the member's files
+ * before the member takes part in its group. {@link StartPolicy} makes the decisions, and this
+ * class carries them out.
+ *
+ * <p>This class replaces a damaged H2 file. If there is a gap between the last change in the H2
+ * file and the first entry of the Raft log, it fetches the missing rows from another member. A new
+ * or restored member first agrees with the other members on the id of their group, or {@linkplain
+ * ReplicaJoin joins} the group if it was founded without this member.
  *
  * @param <S> the type of the state to which the log applies its entries
  */
@@ -46,7 +49,10 @@ record ReplicaStartup<S extends ReplicatedState>(
     }
   }
 
-  /** Like {@link #start}, but throws a refusal as a {@link RefusedException}. */
+  /**
+   * Prepares the files like {@link #start}, but reports a refused start as a {@link
+   * RefusedException}, without advice for the operator.
+   */
   Ready<S> open() {
     CheckedLogFiles found = storage.openLog();
     boolean wasMember = storage.marker().exists();
@@ -62,12 +68,16 @@ record ReplicaStartup<S extends ReplicatedState>(
       return join.joinGroup();
     }
     storage.policy().decide(found, storage.dataState(), wasMember).requireAllowed();
-    // An interrupted start keeps its id, because the others may have begun with it.
+    // If an earlier first start was interrupted, reuse the group id that this member proposed then.
+    // The other members may already have founded the group with that proposal.
     Founding last = Founding.read(storage.home());
     return foundOrJoin(last.agreed() || last.restored() ? Founding.proposed("") : last);
   }
 
-  /** The first start of a new or restored member. */
+  /**
+   * Carries out the first start of a new or restored member. Founds a group together with the other
+   * members, or joins the group if they have already founded it.
+   */
   private Ready<S> foundOrJoin(Founding own) {
     try {
       if (storage.group().hasOneMember()) {
@@ -81,7 +91,11 @@ record ReplicaStartup<S extends ReplicatedState>(
     }
   }
 
-  /** If the process ends before the record is written, the member has not voted, and asks again. */
+  /**
+   * Prepares the Raft log for the agreed group id, stores the agreement, and opens the H2 file. A
+   * crash before the agreement is stored is harmless: the member has not voted yet, and asks the
+   * other members again at its next start.
+   */
   private Ready<S> begin(Founding agreed) throws IOException {
     UUID before = LogDirectory.groupIn(storage.home());
     if (before != null && !before.equals(agreed.id())) {
@@ -98,8 +112,9 @@ record ReplicaStartup<S extends ReplicatedState>(
   }
 
   /**
-   * Opens the H2 file for a member with this log. Replaces a damaged file. If entries are missing
-   * between the end of the file and the beginning of the log, fetches them from another member.
+   * Opens the H2 file for a member with this Raft log. Replaces a damaged file. If entries are
+   * missing between the end of the H2 file and the beginning of the Raft log, fetches their changes
+   * from another member.
    */
   private DataFile.Opened<S> openFor(CheckedLogFiles.Intact log, boolean wasMember) {
     storage.policy().decide(log, storage.dataState(), wasMember).requireAllowed();

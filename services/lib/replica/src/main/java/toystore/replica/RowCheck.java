@@ -19,7 +19,7 @@ import toystore.runtime.cluster.NodeCalls;
 public final class RowCheck implements AutoCloseable {
   private static final Duration STEP = Duration.ofSeconds(1);
 
-  /** The time before the first pass, and about that between two passes. */
+  /** The time before the first pass over all tables, and roughly the time between two passes. */
   private static final Duration REST = Duration.ofMinutes(1);
 
   private static final int BLOCKS_PER_REQUEST = 64;
@@ -29,16 +29,18 @@ public final class RowCheck implements AutoCloseable {
   private final Consumer<Throwable> onDamage;
   private final RestingTimer timer = new RestingTimer("row-check", STEP, REST, this::step);
 
-  /** Null before the first step. */
+  /** The block of rows at which the next step continues, or null before the first step. */
   private @Nullable Place next;
 
-  /** The last block that the current table had when the check entered it. */
+  /** The block that was the last block of the current table when the check reached that table. */
   private Place last = Place.FIRST;
 
   private int stepsToSkip;
 
   /**
-   * @param rowsPerSecond 0 turns the check in the background off
+   * Creates a check that has not started.
+   *
+   * @param rowsPerSecond the speed of the background check; 0 turns the background check off
    */
   public RowCheck(RowChecksums checksums, int rowsPerSecond, Consumer<Throwable> onDamage) {
     this.checksums = checksums;
@@ -52,7 +54,10 @@ public final class RowCheck implements AutoCloseable {
     }
   }
 
-  /** Checks the next rows, and returns false between two passes. */
+  /**
+   * Checks the next blocks of rows. During the pause between two passes, checks nothing and returns
+   * false.
+   */
   public boolean step() {
     if (stepsToSkip > 0) {
       stepsToSkip--;
@@ -68,18 +73,28 @@ public final class RowCheck implements AutoCloseable {
     return true;
   }
 
-  /** A table can grow faster than the check, so its new blocks wait for the next pass. */
+  /**
+   * Checks the blocks of one step. Returns the block at which to continue, or null after the last
+   * table.
+   *
+   * <p>A table can grow faster than it is checked, so a pass might never get to the next table. The
+   * blocks that are added while a table is being checked are therefore left for the next pass.
+   */
   private @Nullable Place check(Place from) {
     if (!from.table().equals(last.table())) {
       last = checksums.newest(from.table(), 1);
     }
-    // The final step also finds rows after the last block that has a checksum.
+    // The final step in a table checks from its newest block onwards without a limit. That also
+    // detects stray rows after the last block that has a checksum.
     return from.block() <= last.block()
         ? checksums.check(from, blocksPerStep)
         : checksums.check(checksums.newest(from.table(), 1), Integer.MAX_VALUE);
   }
 
-  /** Answers before the node halts, so that the operator learns of the damage. */
+  /**
+   * Checks the blocks for one request of {@code toyctl verify}. If they are damaged, the node halts
+   * only after it has sent the reply, so that the operator learns of the damage.
+   */
   ChecksumProgress answer(NodeCalls.CheckFrom from, CallContext call) {
     long block = from.block() == 0 ? Place.FIRST.block() : from.block();
     try {

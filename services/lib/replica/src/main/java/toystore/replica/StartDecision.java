@@ -42,7 +42,10 @@ sealed interface StartDecision {
     }
   }
 
-  /** A refusal of the {@link StartPolicy}. Other failures, such as a full disk, show no loss. */
+  /**
+   * Thrown if the {@link StartPolicy} refuses a start because the member may have lost data. Other
+   * failures, such as a full disk, do not indicate a loss, and use other exceptions.
+   */
   final class RefusedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -10,15 +10,17 @@ import toystore.db.log.LogGroup;
  * table of all cases.
  *
  * <p>A member must not take part in its group if it may have forgotten a vote, or entries that it
- * acknowledged. The H2 file of a member can be rebuilt from the member's own log if the log begins
- * at entry 0. If the log begins later, the H2 file can be rebuilt only from another member.
+ * acknowledged. The H2 file of a member can be rebuilt from the member's own Raft log if that log
+ * begins at entry 0. If the log begins later, the H2 file can be rebuilt only from another member.
  *
- * <p>The state of any other member will do if it reaches to the beginning of the log, because it
- * has only committed entries, and so agrees with the log (State Machine Safety, §5.4.3). If it goes
- * beyond the log, the member begins an empty log after it. An entry of the old log that the state
- * lacks can no longer be committed.
+ * <p>Any other member can provide the state, as long as its state leaves no gap before the first
+ * entry of this member's log. A state contains only committed entries, so it never conflicts with
+ * the committed entries of the log (State Machine Safety, Raft §5.4.3). If the fetched state goes
+ * beyond the end of the log, the member begins an empty log after that state. This loses nothing:
+ * if an entry of the old log is not in the state, another entry was committed at its index, so it
+ * can never be committed.
  *
- * <p>A log with damage only in old entries counts as beginning after them.
+ * <p>If only old entries of a log are damaged, the log is treated as if it began after them.
  */
 final class StartPolicy {
 
@@ -43,7 +45,8 @@ final class StartPolicy {
   /**
    * Decides the next step of a start.
    *
-   * @param wasMember whether the membership marker existed before this start
+   * @param wasMember whether the {@link MembershipMarker} existed before this start, which means
+   *     that the node may have voted
    */
   StartDecision decide(CheckedLogFiles log, DataFileState dataState, boolean wasMember) {
     return switch (log) {
@@ -92,9 +95,9 @@ final class StartPolicy {
           ? new StartDecision.FetchMissing(log.firstIndex() - 1)
           : noSource(log, "its data end at entry " + applied);
     }
-    // If the log ends before the data, the log has lost entries, unless the data were fetched from
-    // another member. The other members cannot distinguish such a log from a log that is merely
-    // behind.
+    // If the H2 file is ahead of the Raft log, the log has lost entries, unless the H2 file got
+    // those changes from another member. The other members could not distinguish such a log from a
+    // log that is merely behind, so this member must not start.
     if (applied > Math.max(log.lastIndex(), open.installed().index())) {
       return mayHaveForgotten(
           "its Raft log has lost its last entries",
@@ -104,10 +107,10 @@ final class StartPolicy {
   }
 
   /**
-   * Decides whether the only member of a group may start with what is left of its files, although
-   * it may have lost its last entries.
+   * Decides whether the only member of a group may start with its remaining files, although it may
+   * have lost its last entries.
    *
-   * @param log the entries before the first damage, possibly none
+   * @param log the intact entries that were salvaged from the Raft log, possibly none
    */
   StartDecision decideWithRemains(CheckedLogFiles.Intact log, DataFileState dataState) {
     if (dataState instanceof DataFileState.Open open && open.applied().index() >= 0) {

@@ -10,18 +10,27 @@ import toystore.internal.call.RefusedCallException;
 import toystore.internal.http.ApiException;
 import toystore.internal.time.Deadline;
 
-/** Holds requests back until a store that has just started has what they need. */
+/**
+ * Makes requests wait briefly for a condition that becomes true soon after a store has started, for
+ * example that its journal has a first record.
+ */
 public final class StartupWait {
-  /** A store that has just started begins its journal within this time. */
+  /**
+   * How long requests may wait. A store that has just started writes the first record of its
+   * journal within this time.
+   */
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-  /** Only the first requests wait. Later ones learn the reason at once. */
+  /**
+   * The deadline that all requests share, which the first request sets. After it has passed, a
+   * request fails at once if the condition is still false.
+   */
   private final AtomicReference<Deadline> waitUntil = new AtomicReference<>();
 
   /**
-   * Returns once the store is ready.
+   * Waits until {@code ready} returns true.
    *
-   * @throws ApiException with the obstacle as its message if the store is not ready in time
+   * @throws ApiException if the deadline passes first; {@code obstacle} supplies the message
    */
   public void await(BooleanSupplier ready, Supplier<String> obstacle) throws InterruptedException {
     if (!opens(ready)) {
@@ -29,7 +38,7 @@ public final class StartupWait {
     }
   }
 
-  /** Whether the store is ready in time. */
+  /** Waits until {@code ready} returns true. Returns false if the deadline passes first. */
   public boolean opens(BooleanSupplier ready) throws InterruptedException {
     waitUntil.compareAndSet(null, Deadline.in(PATIENCE));
     Deadline deadline = requireNonNull(waitUntil.get());

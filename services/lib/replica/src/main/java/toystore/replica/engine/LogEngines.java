@@ -5,8 +5,9 @@ import toystore.db.log.LogEngine;
 import toystore.settings.ReplicationSettings.Engine;
 
 /**
- * The engines of replicated logs. toyctl adds the libraries of the Ratis engine to the class path
- * of a node only if the node needs them, so no class can refer to this engine.
+ * Provides the engines of replicated logs. toyctl adds the libraries of the Ratis engine to the
+ * class path of a node only if the node needs them. No class may therefore refer to that engine
+ * directly, and it is loaded through {@link ServiceLoader}.
  *
  * @param builtin the built-in engine
  */

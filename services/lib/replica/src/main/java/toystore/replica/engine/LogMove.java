@@ -16,12 +16,12 @@ import toystore.settings.EngineChange;
 import toystore.settings.ReplicationSettings.Engine;
 
 /**
- * Moves the log of one stopped member to another engine. First creates a complete copy beside the
- * log. Then renames the log, and gives its name to the copy. After a crash at any point, {@link
+ * Moves the Raft log of one stopped member to another engine. First creates a complete copy beside
+ * the log. Then renames the log, and gives its name to the copy. After a crash at any point, {@link
  * #present} finds either the whole log or the whole copy.
  *
- * <p>The old log remains beside the new one. No member may ever start with it after the new one was
- * started, because it lacks later votes and entries.
+ * <p>The old log remains beside the new log. Once the member has run with the new log, it must
+ * never start with the old log again, because the old log lacks later votes and entries.
  */
 public final class LogMove {
   private static final System.Logger LOG = System.getLogger(LogMove.class.getName());
@@ -31,9 +31,9 @@ public final class LogMove {
   private final Path old;
 
   /**
-   * Creates an object that changes no file.
+   * Creates an instance for one Raft log. The constructor changes no file.
    *
-   * @param directory the directory of the member's log, or a symbolic link to it
+   * @param directory the directory of the member's Raft log, or a symbolic link to it
    */
   public LogMove(Path directory) throws IOException {
     this.log =
@@ -45,8 +45,8 @@ public final class LogMove {
   }
 
   /**
-   * The engine to which the log belongs now. Completes the renaming of files if a crash has
-   * interrupted it.
+   * Returns the engine whose format the Raft log has now. First completes the renaming of the copy
+   * if a crash has interrupted it.
    */
   public Engine present() throws IOException {
     if (!Files.exists(log) && Files.exists(copy)) {
@@ -57,24 +57,25 @@ public final class LogMove {
   }
 
   /**
-   * Whether the log already belongs to this engine, so that no move is necessary. Then deletes the
-   * copy for the other engine that an interrupted move has left.
+   * Returns whether the Raft log already has the format of this engine, so that no move is
+   * necessary. If so, also deletes any copy that an interrupted move to the other engine has left
+   * behind.
    */
   public boolean isDone(Engine target) throws IOException {
     if (present() != target) {
       return false;
     }
     DurableFiles.deleteTree(copy);
-    // A copy that was never completed, for example because the disk was full. See
-    // LogEngine.createCopy.
+    // LogEngine.createCopy leaves this directory behind if it fails, for example because the disk
+    // is full.
     DurableFiles.deleteTree(copy.resolveSibling(copy.getFileName() + ".new"));
     return true;
   }
 
   /**
-   * Moves the log to another engine.
+   * Moves the Raft log to another engine.
    *
-   * @param state the position of the member's state
+   * @param state the position of the last entry whose changes the member's H2 file contains
    */
   public void move(
       LogGroup group,
@@ -92,7 +93,7 @@ public final class LogMove {
         Long.toString(files.lastIndex()));
   }
 
-  /** Replaces the log by one with this content. */
+  /** Replaces the Raft log with a new log that has the given content. */
   public void replace(LogEngine engine, LogGroup group, LogContent content) throws IOException {
     swap(() -> engine.createCopy(group, copy, content));
   }

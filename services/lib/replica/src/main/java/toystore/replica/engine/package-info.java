@@ -1,4 +1,4 @@
-/** Selects the engine of a member's log, and moves the log to another engine. */
+/** Selects the engine of a member's Raft log, and moves that log to another engine. */
 @NullMarked
 package toystore.replica.engine;
 

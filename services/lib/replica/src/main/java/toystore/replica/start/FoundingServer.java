@@ -21,9 +21,12 @@ import toystore.settings.StoreConfig;
 import toystore.settings.Topology;
 
 /**
- * Exchanges the records of a founding over HTTP. Listens on the API port of the member, because the
- * listeners of the node start only after the member has a group. Answers requests for the status of
- * the node too, so that an operator sees what the node waits for.
+ * Exchanges {@link Founding} records with the other members over HTTP, while new or restored
+ * members agree on the id of their group ({@link GroupFounding}).
+ *
+ * <p>This class runs a temporary server on the member's API port, because the node's regular
+ * listeners start only after the member has a group. The server also answers status requests, so
+ * that an operator can see that the node is still starting.
  */
 public final class FoundingServer implements GroupFounding.Peers {
   private final StoreConfig config;
@@ -70,8 +73,12 @@ public final class FoundingServer implements GroupFounding.Peers {
   }
 
   /**
-   * Nobody outvotes the only catalog if its host has missed the restore, and the store would sell
-   * from its old stock. It cannot sell without that catalog either, so the wait costs nothing.
+   * Returns whether this restored member must wait until the store's only catalog replica, which is
+   * on another host, has been restored to the same restore point.
+   *
+   * <p>If the restore was not run on that host, the catalog has no other members that could
+   * overrule it, and the store would sell from the catalog's old stock. Waiting costs nothing,
+   * because the store cannot sell without the catalog anyway.
    */
   private boolean awaitsCatalog(Founding own) {
     List<Topology.Node> all = config.nodes(Role.CATALOG);

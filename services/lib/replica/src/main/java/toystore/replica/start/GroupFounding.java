@@ -16,31 +16,42 @@ import toystore.runtime.cluster.MemberGroup;
 import toystore.settings.Founding;
 
 /**
- * Lets new or restored members agree on a random id for their group, so that both engines ignore
- * the members of every earlier history.
+ * Lets new or restored members found a group, which means that they agree on a random id for it.
+ * Both Raft engines ignore members with another group id, and therefore ignore the members of every
+ * earlier history.
  *
- * <p>Each such member supports the own id of the highest one that answers with the same moment. A
- * member with the support of a majority founds the group, and lists the ids of its supporters. A
- * listed member has never voted, because it takes part in no group while it has its own id. So it
- * may begin at once. Any other member may have lost a vote with its files, and must rejoin.
+ * <p>Each member proposes a random id of its own, in a {@link Founding} record. It then considers
+ * itself and all answering members that are in the same situation: either new, or restored to the
+ * same restore point. Among these members, it supports the proposal of the member with the highest
+ * member id. A member whose proposal has the support of a majority founds the group. Its record
+ * then lists the <i>founders</i>: the ids that it and its supporters had proposed.
  *
- * <p>If one member does not answer for a while, the others begin without it. They never begin
- * without two members: a member can rejoin only if all others run, so each of the two would wait
- * for the other. Members without files never begin while another one has any, because they may have
- * lost theirs. Restored members do, because an operator has asked for a new history.
+ * <p>A member that finds its proposal in that list may start at once. It cannot have voted yet,
+ * because a member takes part in no group while its proposal is open. Any other member may have
+ * lost a vote together with its files, and must rejoin like a member that has lost its Raft log.
+ *
+ * <p>If one member does not answer for a while, the others found the group without it. They never
+ * do so without two members: a member can rejoin only if all other members run, so each of the two
+ * would wait for the other. Members without files never found a group while another member has
+ * files, because they may have lost their own files. Restored members do found a group in that
+ * case, because an operator has asked for a new history.
  */
 public final class GroupFounding {
   private static final System.Logger LOG = System.getLogger(GroupFounding.class.getName());
 
   private static final Duration RETRY_DELAY = Duration.ofMillis(30);
 
-  /** Members that start together need no line in their logs. */
+  /**
+   * How long this member waits for the other members before it reports the wait in the node's log
+   * file. Members that start together agree sooner, and log nothing.
+   */
   private static final Duration QUIET_WAIT = Duration.ofSeconds(2);
 
   /** The other members of the group. */
   public interface Peers extends AutoCloseable {
     /**
-     * Shows the others a record and the id that this member supports. Does not wait for them.
+     * Publishes this member's record and the group id that it supports, and polls the other members
+     * for theirs. Does not wait for their answers.
      *
      * @return the latest answer of each member that answers
      */
@@ -53,16 +64,20 @@ public final class GroupFounding {
   private final Member self;
   private final List<Member> others;
 
-  /** The number of other members without which no group begins. */
+  /**
+   * The minimum number of other members that must support this member's proposal before it may
+   * found the group.
+   */
   private final int required;
 
   private final Peers peers;
   private final Duration patience;
 
   /**
-   * Creates an object for one start.
+   * Creates an instance for one start of a member.
    *
-   * @param patience how long a majority waits for the last member
+   * @param patience how long a majority waits for the last member before it founds the group
+   *     without that member
    */
   public GroupFounding(LogGroup group, Peers peers, Duration patience) {
     this.self = group.self();
@@ -73,14 +88,15 @@ public final class GroupFounding {
   }
 
   /**
-   * Waits until the answers of the other members decide.
+   * Waits until the group has been founded, with or without this member.
    *
-   * @param own the durable record of this member, which is not agreed
-   * @return the agreed record, or null if the group has begun without this member
+   * @param own this member's proposal, which must already be durable
+   * @return the record of the founded group, or null if the group was founded without this member
    */
   public @Nullable Founding await(Founding own) throws InterruptedException {
     Founding agreed = agree(own);
-    // The others cannot ask this member again until it serves.
+    // Keep answering until the other founders have learned the result. After this method returns,
+    // they cannot reach this member again until its node has started completely.
     Deadline told = Deadline.in(patience);
     while (agreed != null && !told.passed() && hasUntoldFounder(agreed)) {
       Thread.sleep(RETRY_DELAY);
@@ -121,7 +137,8 @@ public final class GroupFounding {
           answers.values().stream()
               .filter(other -> isAlike(own, other) && other.group().equals(own.id()))
               .map(other -> other.founding().id())
-              // Such a member will begin with the group that lists it.
+              // Leave out a member that is already listed as a founder in another record, because
+              // that member will start with the other group.
               .filter(id -> records.stream().noneMatch(other -> other.founders().contains(id)))
               .toList();
       if (supported.equals(own.id())
@@ -149,8 +166,13 @@ public final class GroupFounding {
   }
 
   /**
-   * A restored member waits until no new majority is possible. The group that it sees may come from
-   * an earlier restore of the same moment, and a silent member may be about to be restored too.
+   * Returns whether the group has been founded without this member, so that this member must
+   * rejoin. For a new member, one other member that already belongs to a group is enough.
+   *
+   * <p>A restored member rejoins only when all other members belong to a group that began at the
+   * same restore point. Until then, a new majority may still form: the group that this member sees
+   * may come from an earlier restore of the same restore point, and a silent member may be about to
+   * be restored too.
    */
   private boolean mustRejoin(Founding own, List<Founding> records) {
     long begun = records.stream().filter(other -> other.agreed() && own.leadsTo(other)).count();

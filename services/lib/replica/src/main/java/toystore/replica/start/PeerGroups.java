@@ -17,11 +17,14 @@ import toystore.settings.StoreConfig;
 import toystore.settings.Topology;
 
 /**
- * Asks the other replicas of one role for their groups. A silent member delays no answer of another
- * one.
+ * Asks the other replicas of one role (order or catalog) to which group they belong. The requests
+ * are asynchronous, so a silent replica does not delay the answers of the other replicas.
  */
 public final class PeerGroups {
-  /** At the first start of a store, all its processes compete for the processors. */
+  /**
+   * The time limit for one request. It is long because all processes of a store compete for the CPU
+   * at its first start.
+   */
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private final Topology.Node self;
@@ -37,7 +40,11 @@ public final class PeerGroups {
     this.caller = caller;
   }
 
-  /** Asks again, and returns the latest answers at once. Forgets those from before a long pause. */
+  /**
+   * Sends a new request to each replica that has no request pending, and returns the latest answers
+   * without waiting. If the previous call was longer ago than the request timeout, first discards
+   * the old answers as stale.
+   */
   public Map<String, MemberGroup> poll(StoreConfig config) {
     Duration timeout = caller.patience().stretch(TIMEOUT);
     if (fresh.passed()) {

@@ -1,4 +1,7 @@
-/** Finds the group of a new or restored member, and tells it from those of other histories. */
+/**
+ * Lets a new or restored member agree with the other members on the id of their group. The id
+ * distinguishes this group from the groups of other histories.
+ */
 @NullMarked
 package toystore.replica.start;
 
