@@ -13,13 +13,13 @@ import toystore.protocol.api.RestockPolicy;
 
 /**
  * A product or a pool, and its own stock. The constructor enforces {@code stocked = onHand + held +
- * reserved + sold} and that no quantity is negative. The {@code @Added} fields, which older
- * releases lack, are null while they have their default values, so that replicas of different
- * releases have equal rows during an upgrade.
+ * reserved + sold} and that no quantity is negative. The fields that are annotated with {@link
+ * Added}, which older releases lack, are null while they have their default values, so that
+ * replicas of different releases have equal rows during an upgrade.
  *
  * @param position the position of the product in listings. A retired product is in no listing. It
- *     stores {@code -1 - p} for its former position {@code p}, so that it gets this position back
- *     if it is added again
+ *     stores {@code -1 - formerPosition}, so that it gets its former position back if it is added
+ *     again
  * @param stocked the total number of units that were ever stocked, with all corrections
  * @param version increases by one with each change that clients can see
  * @param shortfall the units that buyers have beyond the stock that the catalog knew. This can

@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import toystore.settings.ConfigException;
 
-/** Collects the first bad rows of a file, so that a person can mend them in one go. */
+/**
+ * Collects the problems of the first invalid rows of a file, so that the user can fix them all
+ * before the next attempt.
+ */
 public final class BadRows {
   private static final int LISTED = 20;
 
@@ -15,14 +18,15 @@ public final class BadRows {
     this.fileName = fileName;
   }
 
-  /** The refusal of a file with a single problem. */
+  /** Returns the exception that refuses a file because of a single problem. */
   public static ConfigException refusal(String fileName, int line, String problem) {
     return new ConfigException(fileName + ":" + line + ": " + problem);
   }
 
   public void add(int line, String problem) {
     if (lines.size() < LISTED) {
-      // The problem may quote a cell with line breaks.
+      // The problem may quote a cell with line breaks. Escape them, so that each problem takes one
+      // line.
       lines.add(
           fileName + ":" + line + ": " + problem.replace("\n", "\\u000a").replace("\r", "\\u000d"));
     } else if (!isFull()) {
@@ -30,7 +34,10 @@ public final class BadRows {
     }
   }
 
-  /** Whether further rows would not change the message. */
+  /**
+   * Returns whether the list of problems has reached its limit, so that further problems are
+   * ignored.
+   */
   public boolean isFull() {
     return lines.size() > LISTED;
   }

@@ -21,15 +21,15 @@ public enum CsvForm {
     this.decimalMark = decimalMark;
   }
 
-  /** A number that has a decimal point, with the mark of this form. */
+  /** Replaces the decimal point of a number with the decimal mark of this form. */
   public String decimal(String number) {
     return number.replace('.', decimalMark);
   }
 
   /**
-   * Writes rows, without the final line break.
+   * Returns the rows as CSV text, without the final line break.
    *
-   * @param rows their cells are numbers, or texts that {@link SpreadsheetText} has escaped
+   * @param rows each cell is a number, or a text that {@link SpreadsheetText} has escaped
    */
   public String text(List<? extends List<?>> rows) {
     StringWriter text = new StringWriter();
@@ -45,7 +45,8 @@ public enum CsvForm {
         out.writeStartArray();
         for (Object cell : row) {
           if (cell instanceof Number) {
-            // In quotation marks, some spreadsheets would take it for a text.
+            // Write a number without quotation marks. Some spreadsheets read a quoted number as
+            // text.
             out.writeRawValue(decimal(cell.toString()));
           } else {
             out.writeString(cell.toString());

@@ -20,10 +20,11 @@ import tools.jackson.dataformat.csv.CsvSchema;
 import toystore.internal.text.ProductName;
 
 /**
- * The table in a file that a spreadsheet has saved. The table begins with its header, the row with
- * the names of the columns, and the header decides which character separates the columns.
+ * The table in a CSV file that a spreadsheet has saved. The table begins with its header, the row
+ * with the names of the columns, and the header decides which character separates the columns. The
+ * file may have <em>title lines</em> above the header, which are not part of the table.
  *
- * @param offset the index of the header in the text
+ * @param offset the index in the text at which the header begins
  * @param line the number of the header's line
  */
 record CsvTable(
@@ -34,7 +35,9 @@ record CsvTable(
 
   private static final Pattern LINE = Pattern.compile("([^\r\n]*)(\r\n?|\n|\\z)");
 
-  /** With this first line, a file tells Excel its separator. */
+  /**
+   * Matches a first line such as {@code sep=;}, with which a file declares its separator to Excel.
+   */
   private static final Pattern DECLARED = Pattern.compile("(?i)\"?sep=([^\r\n\"])");
 
   private static final CsvFactory CSV =
@@ -44,7 +47,11 @@ record CsvTable(
           .streamReadConstraints(StreamReadConstraints.builder().maxStringLength(MAX_CELL).build())
           .build();
 
-  /** Takes the first row that has the most of these names for the header. */
+  /**
+   * Finds the table in a text. The header is the row that contains the most of the given column
+   * names, with any of the possible separators. If several rows contain equally many, the first of
+   * them is the header.
+   */
   static CsvTable find(String fileName, String text, Collection<String> names) throws IOException {
     Matcher declared = DECLARED.matcher(text);
     String separators = ",;\t|" + (declared.lookingAt() ? declared.group(1) : "");
@@ -130,7 +137,14 @@ record CsvTable(
     }
   }
 
-  /** Returns the line at which reading goes on after a malformed row, or 0 if it has ended. */
+  /**
+   * Visits the rows from an index of the text on, until the end or until the parser fails at a
+   * malformed row.
+   *
+   * @param first the number of the line that begins at {@code index}
+   * @return the number of the line at which to resume after the malformed row, or 0 if reading is
+   *     finished
+   */
   private int visitFrom(int index, int first, BadRows bad, ObjIntConsumer<List<String>> action)
       throws IOException {
     int at = first;
@@ -157,7 +171,10 @@ record CsvTable(
     return 0;
   }
 
-  /** A cell without the spaces at its ends; empty if the row is shorter. */
+  /**
+   * Returns a cell without the spaces at its ends, or an empty text if the row has no cell at this
+   * index.
+   */
   static String cell(List<String> row, int index) {
     return index < row.size() ? ProductName.canonical(row.get(index)).strip() : "";
   }
@@ -179,7 +196,10 @@ record CsvTable(
             : "text follows a closing quotation mark; write a quotation mark inside a name twice";
   }
 
-  /** The row at an index of the text; empty if the text there is no row. */
+  /**
+   * Parses the row that begins at an index of the text. Returns an empty list if no valid row
+   * begins there.
+   */
   private static List<String> row(String text, int offset, char separator) throws IOException {
     try (JsonParser rows = parser(text, offset, separator)) {
       return rows.nextToken() == null ? List.of() : cells(rows);
@@ -201,7 +221,7 @@ record CsvTable(
     return CSV.createParser(withSeparator, in);
   }
 
-  /** The caller has already read the start token of the row. */
+  /** Reads the cells of one row. The caller must already have read the row's start token. */
   private static List<String> cells(JsonParser rows) {
     List<String> cells = new ArrayList<>();
     while (rows.nextToken() != JsonToken.END_ARRAY) {

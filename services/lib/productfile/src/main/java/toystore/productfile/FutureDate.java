@@ -15,12 +15,16 @@ import java.util.stream.Stream;
 
 /**
  * Recognises a future date in the forms that people and spreadsheets write. Unlike {@link
- * TimeText}, it need not know which moment is meant: 01/02 counts if one of its meanings is ahead.
+ * TimeText}, this class accepts ambiguous dates. For example, 01/02/2030 can be in January or in
+ * February, and is a future date if either reading is in the future.
  */
 final class FutureDate {
   private static final int MAX_LENGTH = 60;
 
-  /** A year of two digits that would be further ahead, such as 98, is in the last century. */
+  /**
+   * How many years in the future a two-digit year may be. A year that would be further ahead, such
+   * as 98, is read as a year of the last century.
+   */
   private static final int MAX_YEARS_AHEAD = 20;
 
   private static final List<String> MONTHS =
@@ -46,7 +50,10 @@ final class FutureDate {
           .map(date -> Pattern.compile(WEEKDAY + date + TIME))
           .toList();
 
-  /** A spreadsheet that loses the format of a date saves the days since {@link #DAY_ZERO}. */
+  /**
+   * Matches a date that a spreadsheet has saved as the number of days since {@link #DAY_ZERO}. This
+   * happens when a cell loses its date format.
+   */
   private static final Pattern DAY_NUMBER = Pattern.compile("(\\d{5})([.,]\\d+)?");
 
   private static final LocalDate DAY_ZERO = LocalDate.of(1899, 12, 30);
@@ -56,7 +63,10 @@ final class FutureDate {
 
   private FutureDate() {}
 
-  /** Whether a cell is the number of a future day. Only its title tells it from other numbers. */
+  /**
+   * Returns whether a cell has the {@link #DAY_NUMBER} of a future day. Such a number looks like
+   * any other number, so the title of its column must also suggest a date.
+   */
   static boolean isDayNumber(String title, String cell, Instant now) {
     Matcher number = DAY_NUMBER.matcher(cell);
     return number.matches()
@@ -67,9 +77,10 @@ final class FutureDate {
   }
 
   /**
-   * Whether a cell can mean a moment after {@code now}. A date without a time means its midnight.
+   * Returns whether a cell can be read as a time after {@code now}. A date without a time of day
+   * means the start of that day.
    *
-   * @param zone asked only if the answer depends on it
+   * @param zone supplies the time zone; it is called only if the result depends on the zone
    */
   static boolean isIn(String cell, Instant now, Supplier<ZoneId> zone) {
     if (cell.length() > MAX_LENGTH) {
@@ -92,7 +103,8 @@ final class FutureDate {
           || (local.toInstant(ZoneOffset.MIN).isAfter(now)
               && local.atZone(zone.get()).toInstant().isAfter(now));
     } catch (DateTimeException _) {
-      // These numbers are no date, at least in this order.
+      // The numbers are not a valid date in this order of day, month and year. Another form may
+      // still match.
       return false;
     }
   }

@@ -17,18 +17,26 @@ import toystore.productfile.ProductCsv.Item;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.RestockPolicy;
 
-/** Combines and checks the pools, sale times and queues that the rows of a file describe. */
+/**
+ * Combines and checks the sale setups in the rows of a product file. A <em>sale setup</em> has the
+ * pools, sale times, queue and description of a product or pool. In a {@link SetupChange}, a null
+ * field means that the field keeps its value.
+ */
 public final class ItemSetup {
-  /** The setup of a row that has none, with a value for each field. */
+  /**
+   * The default setup: no pools, no sale times and no queue. These fields are set explicitly,
+   * instead of being null.
+   */
   public static final SetupChange PLAIN =
       new SetupChange(List.of(), SetupChange.NO_TIME, SetupChange.NO_TIME, false, 0);
 
   private ItemSetup() {}
 
   /**
-   * The setup after some rows have been applied in turn, with a value for each field.
+   * Returns the setup that results if the setups of these rows are applied to {@link #PLAIN} in
+   * sequence. The pools, times, queue and pace of the result are never null.
    *
-   * @param rows null for a row that does not exist
+   * @param rows a null element stands for a row that does not exist, and is skipped
    */
   public static SetupChange after(@Nullable Item... rows) {
     SetupChange all = PLAIN;
@@ -46,9 +54,13 @@ public final class ItemSetup {
     return all;
   }
 
-  /** The fields of a setup that differ from another one. The order of the pools does not count. */
+  /**
+   * Returns the change that turns the setup {@code from} into {@code to}. Fields that are equal in
+   * both are null. The order of the pools is ignored.
+   */
   public static SetupChange changed(SetupChange from, SetupChange to) {
-    // The store would give such an evening a close of its own.
+    // If an evening gets a new start time, the change includes its closing time even if that is
+    // unchanged. Otherwise the store would replace it with the default closing time.
     Long startsAtMs = to.described().startsAtMs();
     boolean movesEvening = startsAtMs != null && !startsAtMs.equals(from.described().startsAtMs());
     return new SetupChange(
@@ -62,7 +74,12 @@ public final class ItemSetup {
         from.described().changeTo(to.described()));
   }
 
-  /** A row with the close that it implies; see {@link SetupChange#withDefaultClose}. */
+  /**
+   * Returns the row with the default closing time that the store would give its evening, or the
+   * unchanged row if no default applies ({@link SetupChange#withDefaultClose}).
+   *
+   * @param stored the store's current row with this name, or null if the row is new
+   */
   public static Item withDefaultClose(Item row, @Nullable Item stored) {
     SetupChange now = after(stored);
     Long closes = Objects.equals(now.closesAtMs(), SetupChange.NO_TIME) ? null : now.closesAtMs();
@@ -70,7 +87,9 @@ public final class ItemSetup {
     if (given == null) {
       return row;
     }
-    // An export has the stored close, which the seller has not chosen anew by leaving it there.
+    // An exported file contains the stored closing time. A seller who leaves that cell unchanged
+    // has not chosen this time, so it is treated as not given, and a default close can move with
+    // the evening.
     boolean repeatsClose = closes != null && closes.equals(given.closesAtMs());
     SetupChange chosen =
         repeatsClose
@@ -85,12 +104,12 @@ public final class ItemSetup {
   }
 
   /**
-   * Checks the store that a file would leave behind.
+   * Checks the products and pools as they would be after the import of a file.
    *
    * @param lines maps the name of each row to the number of its line
    * @param stored the products and pools that the store has now, by name
-   * @param retired the names of those that are retired
-   * @throws ConfigException with the rows that the store would refuse
+   * @param retired the names of the stored products and pools that are retired
+   * @throws ConfigException that lists the rows that the store would refuse
    */
   public static void check(
       String file,

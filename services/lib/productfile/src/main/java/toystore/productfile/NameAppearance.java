@@ -6,8 +6,10 @@ import java.util.regex.Pattern;
 import toystore.internal.text.ProductName;
 
 /**
- * What people see of a product's name. A new product must not look like another one. Requests still
- * find a product only by its exact name, because a store may have such pairs from earlier releases.
+ * Compares product names by how they look to a person, ignoring invisible characters and variants
+ * of spaces, hyphens and apostrophes. The name of a new product must not look like an existing
+ * name. Requests still find a product only by its exact name, because earlier releases allowed
+ * names that look the same, and a store may still have them.
  */
 public final class NameAppearance {
   /** Spaces other than U+0020, and the letters and signs that fonts draw as a space. */
@@ -17,7 +19,11 @@ public final class NameAppearance {
   private static final String NO_WIDTH =
       "[\\p{Cf}\\u034f\\u17b4\\u17b5\\u180b-\\u180f\\ufe00-\\ufe0f\\x{e0100}-\\x{e01ef}]";
 
-  /** A joiner before an emoji, and the tags of a flag, change the picture. They are group 1. */
+  /**
+   * Matches the invisible characters to remove from a name. Group 1 matches two exceptions, which
+   * are kept because they change how an emoji looks: a joiner before an emoji, and the tag
+   * characters of a flag.
+   */
   private static final Pattern UNSEEN =
       Pattern.compile(
           "(\\u200d\\p{IsExtended_Pictographic}|\\x{1f3f4}[\\x{e0020}-\\x{e007f}]+)|" + NO_WIDTH);
@@ -27,7 +33,11 @@ public final class NameAppearance {
   private static final Pattern APOSTROPHE = Pattern.compile("[\\u2018\\u2019\\u02bc]");
   private static final Pattern HIDDEN = Pattern.compile(ODD_SPACE + "|" + NO_WIDTH);
 
-  /** Emoji and some scripts need characters without width, but Latin letters do not. */
+  /**
+   * Matches an invisible character that is probably a mistake: an unusual space, or a zero-width
+   * character after a Latin letter or a space. Emoji and some scripts need zero-width characters,
+   * but Latin letters do not.
+   */
   private static final Pattern STRAY = Pattern.compile(ODD_SPACE + "|[\\p{IsLatin} ]" + NO_WIDTH);
 
   private NameAppearance() {}
@@ -47,12 +57,18 @@ public final class NameAppearance {
     return ProductName.ignoringCase(of(name));
   }
 
-  /** Whether a person who types the name as it looks will miss a character. */
+  /**
+   * Returns whether the name has an invisible character that a person would miss when typing the
+   * name as it looks.
+   */
   public static boolean hasStrayCharacter(String name) {
     return STRAY.matcher(name).find();
   }
 
-  /** Shows the characters that one cannot see as escapes, as Java and JSON write them. */
+  /**
+   * Returns the name with each invisible character replaced by a Unicode escape, as in Java and
+   * JSON.
+   */
   public static String spelled(String name) {
     return HIDDEN
         .matcher(name)

@@ -11,16 +11,23 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads numbers as people write them: with a decimal point or comma, with thousands separators, and
- * prices with a currency. Most numbers have one meaning. For the others, such as {@code 1.200}, the
- * other numbers of the file decide, so the caller first shows all of them to {@link #learn}.
+ * prices with a currency. Most numbers are unambiguous. An ambiguous number, such as {@code 1.200},
+ * is read in the notation that the other numbers of the file use. So the caller first passes all
+ * numbers of the file to {@link #learn}.
  */
 public final class NumberNotation {
   static final String PRICE = "price";
 
-  /** {@link BigDecimal} needs minutes to parse a million digits. */
+  /**
+   * The maximum number of characters of a number. A limit is needed because {@link BigDecimal}
+   * takes minutes to parse a million digits.
+   */
   private static final int MAX_LENGTH = 100;
 
-  /** The sign for cents is missing, because it changes the amount. */
+  /**
+   * Matches a currency sign or code. The cent sign is deliberately excluded: the reader drops the
+   * sign, and would read 50 cents as 50 dollars.
+   */
   private static final String CURRENCY =
       "([A-Z]{0,2}[\\p{Sc}&&[^¢￠]]|[A-Z]{3}|(?:kr|Fr)\\.?|zł|Kč|Ft|円|元)";
 
@@ -29,7 +36,10 @@ public final class NumberNotation {
   private static final Pattern MONEY =
       Pattern.compile("(?s)" + CURRENCY + "\\h*(.*)|(.*?)\\h*" + CURRENCY);
 
-  /** Nearly all cells look like this, and need none of the slower patterns. */
+  /**
+   * Matches a simple number, such as 12 or 15.99. Nearly all cells match, and so skip the slower
+   * patterns.
+   */
   private static final Pattern PLAIN = Pattern.compile("[0-9]{0,12}(\\.[0-9]{1,2})?");
 
   private static final Pattern THREE_PLACES = Pattern.compile("[^.,]*[.,][0-9]{3}");
@@ -63,7 +73,7 @@ public final class NumberNotation {
 
   private final StoreCurrency store;
 
-  /** The decimal marks of the numbers that have one meaning. */
+  /** The decimal marks that the unambiguous numbers of the file use. */
   private final Set<Mark> marks = EnumSet.noneOf(Mark.class);
 
   /** The columns in which some number has neither point nor comma. */
@@ -72,7 +82,7 @@ public final class NumberNotation {
   /** The columns in which some number surely has three decimal places, such as 2400.000. */
   private final Set<String> withThreePlaces = new HashSet<>();
 
-  /** The sign of the first price that has one. */
+  /** The currency sign or code of the first price that has one, or null. */
   private @Nullable String currency;
 
   NumberNotation(StoreCurrency store) {
@@ -113,8 +123,8 @@ public final class NumberNotation {
   /**
    * Reads a price, or a number of another column.
    *
-   * @throws IllegalArgumentException if the cell is no number, its meaning is in doubt, or it does
-   *     not obey the store's currency
+   * @throws IllegalArgumentException if the cell is not a number, is ambiguous, or is a price that
+   *     is not valid in the store's currency
    */
   BigDecimal read(String column, String cell) {
     BigDecimal number = number(column, cell);
@@ -153,16 +163,23 @@ public final class NumberNotation {
         : (Mark.POINT.fits(text) ? Mark.POINT : Mark.COMMA).value(text);
   }
 
-  /** Reads a number with exactly three digits after its only point or comma. */
+  /**
+   * Reads an ambiguous number, which has exactly three digits after its only point or comma. That
+   * character can be a decimal mark or a thousands separator.
+   */
   private BigDecimal decide(String column, String text, boolean hasSign) {
     Mark own = text.contains(".") ? Mark.POINT : Mark.COMMA;
     Mark other = own == Mark.POINT ? Mark.COMMA : Mark.POINT;
-    // Nobody writes ¥1,200 with decimal places.
+    // The character is a thousands separator if the file's other numbers use the other decimal
+    // mark. If they use no mark, it is also a thousands separator in a price such as ¥1,200, whose
+    // currency has no decimal places.
     if (marks.equals(Set.of(other)) || (marks.isEmpty() && hasSign && store.isWhole())) {
       return other.value(text);
     }
-    // A program that writes three decimal places writes them in the whole column. A decimal
-    // point in the prices proves nothing: a person may still type 1.000 for a thousand units.
+    // If the file's other numbers use this character as their decimal mark, it is the decimal mark
+    // in a price too. In another column this is not enough, because a person may still type 1.000
+    // for a thousand units. There the column must also look like the output of a program that
+    // writes three decimal places in every cell.
     boolean isUniform = withThreePlaces.contains(column) && !withoutMark.contains(column);
     boolean isPrice = column.equals(PRICE);
     if (marks.size() == 1 && (isPrice || isUniform)) {

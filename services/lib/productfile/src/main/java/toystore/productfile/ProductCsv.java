@@ -36,8 +36,8 @@ public final class ProductCsv {
   public static final long MAX_QUANTITY = ProductChanges.MAX_QUANTITY;
 
   /**
-   * The products of config/catalog.csv, in its order. They are more than the cache of a front end
-   * can contain, so a measurement with them includes cache misses.
+   * The names of the ten example products in config/catalog.csv, in the order of that file. The
+   * cache of a front end cannot contain all ten, so a benchmark with them includes cache misses.
    */
   public static final List<String> TOYS =
       List.of(
@@ -52,7 +52,10 @@ public final class ProductCsv {
           "Marbles",
           "Giraffe");
 
-  /** The column of an export with the reserved units, which its quantity does not include. */
+  /**
+   * The name of the column in which an export lists the reserved units. The column {@code quantity}
+   * does not include these units.
+   */
   static final String RESERVED = "plus_reserved";
 
   /** The columns of a file. The first three are required. */
@@ -64,14 +67,20 @@ public final class ProductCsv {
           .flatMap(List::stream)
           .toList();
 
-  /** A file with {@link #MAX_PRODUCTS} products and the longest names is smaller than this. */
+  /**
+   * Limits a product file to 64 MiB. A file with {@link #MAX_PRODUCTS} products and the longest
+   * names is smaller than this.
+   */
   private static final BoundedInput INPUT = new BoundedInput("a product file", 64);
 
   private ProductCsv() {}
 
   /**
-   * One line of the file: a product or pool and its initial stock. A rule that the line omits is
-   * null.
+   * One row of the file: a product or pool and its initial stock.
+   *
+   * @param restock whether the product refills automatically, or null if the row does not say
+   * @param limit the most units that one customer may have, or null if the row does not say
+   * @param setup the pools, sale times, queue and description, or null if the row sets none of them
    */
   public record Item(
       String name,
@@ -86,7 +95,7 @@ public final class ProductCsv {
       this(name, price, quantity, null, null, false, null);
     }
 
-    /** The same row with another setup. One without any value becomes null. */
+    /** Returns this row with another setup. A setup that sets no field is stored as null. */
     public Item withSetup(SetupChange other) {
       return new Item(
           name,
@@ -100,27 +109,33 @@ public final class ProductCsv {
   }
 
   /**
-   * What an import must know of a row in a shop's export, if the store has products already.
+   * Further facts about a row in an export of Shopify or WooCommerce. An import into a store that
+   * already has products needs them to match the row with a stored product.
    *
-   * @param nameWithHandle the name for use beside a namesake; the plain one if there is no handle
-   * @param invented the columns whose values only stand for "without limit"
-   * @param isWithheld whether the shop does not publish the product, whose row is therefore no item
+   * @param plainName the product's name without Shopify's handle, which is its unique id in that
+   *     shop
+   * @param nameWithHandle the name with the handle appended, for use if another product has the
+   *     same plain name; equal to {@code plainName} if there is no handle
+   * @param invented the columns whose values are placeholders, because the shop does not track this
+   *     product's stock and sells it without limit
+   * @param isWithheld whether the product is unpublished in the shop. Such a row yields no {@link
+   *     Item}
    */
   public record ShopRow(
       String plainName, String nameWithHandle, Set<String> invented, boolean isWithheld) {
-    /** The stock of a product whose stock a shop does not track. */
+    /** The quantity that a product gets if the shop does not track its stock. */
     public static final long PLENTY = 1_000_000;
   }
 
   /**
    * The store for which a file is read.
    *
-   * @param zone asked only for a time without an offset
-   * @param ignoresFile whether the store has its products already and takes none from the file, so
-   *     that an unread column does no harm
+   * @param zone supplies the store's time zone; it is called only for a time without an offset
+   * @param ignoresFile whether the store already has its products and imports nothing from the
+   *     file. Columns that are not read can then do no harm, and are not checked
    */
   public record Store(Supplier<ZoneId> zone, StoreCurrency currency, boolean ignoresFile) {
-    /** A store without a currency. */
+    /** Returns a store in this time zone that has no currency set. */
     public static Store in(ZoneId zone) {
       return new Store(() -> zone, StoreCurrency.NONE, false);
     }
@@ -131,8 +146,10 @@ public final class ProductCsv {
    *
    * @param lines maps the name of each product to the number of its line
    * @param columns those of {@link #COLUMNS} that the file has
-   * @param warnings what was passed over, or not read as it stands
-   * @param shopRows by the number of the line; empty for a plain file
+   * @param warnings messages about rows and columns that were skipped, and about values that were
+   *     changed while reading
+   * @param shopRows the rows of an export of Shopify or WooCommerce, by line number; empty for a
+   *     file in the store's own format
    */
   public record Content(
       List<Item> items,
@@ -140,14 +157,19 @@ public final class ProductCsv {
       Set<String> columns,
       List<String> warnings,
       Map<Integer, ShopRow> shopRows) {
-    /** Whether this may be the export of a store that has pools or sale times. */
+    /**
+     * Returns whether the file has all the columns that an export of a store with pools or sale
+     * times has.
+     */
     public boolean hasColumnsOfEventExport() {
       return columns.containsAll(List.of("restock", "limit"))
           && columns.containsAll(SetupColumns.ALL);
     }
 
     /**
-     * The pools and then the products of a new store, checked as a whole. It needs at least one.
+     * Returns the initial rows for a new store, with the pools before the products.
+     *
+     * @throws ConfigException if the file has no rows, or if its rows do not fit together
      */
     public List<Item> firstProducts(String fileName) {
       if (items.isEmpty()) {
@@ -164,7 +186,7 @@ public final class ProductCsv {
   }
 
   /**
-   * Reads the products of a new store, which can be none.
+   * Reads the initial products of a new store. Returns an empty list if the file has no products.
    *
    * @throws ConfigException if the file is missing or invalid; the message has a line for each of
    *     the first bad rows
@@ -186,10 +208,11 @@ public final class ProductCsv {
   }
 
   /**
-   * Reads any product file.
+   * Reads a product file in the store's own format, or an export of Shopify or WooCommerce.
    *
-   * @param titles maps some of {@link #COLUMNS} to their different names in the file. An empty name
-   *     turns an optional column off, or passes over the file's column with that title
+   * @param titles maps some of {@link #COLUMNS} to the titles that these columns have in the file.
+   *     An entry with an empty value means "do not read": its map key is then an optional column,
+   *     or the title of a column of the file
    * @throws ConfigException as {@link #read(Path, ZoneId)} does
    */
   public static Content read(Path file, Map<String, String> titles, long maxQuantity, Store store) {
@@ -222,16 +245,20 @@ public final class ProductCsv {
         .read();
   }
 
-  /** The file that {@link #read} turns into these products, without the final line break. */
+  /**
+   * Returns the text of a product file with these products, without the final line break. {@link
+   * #read} turns it into the same products again.
+   */
   public static String text(List<Item> items) {
     return text(items, null, CsvForm.COMMAS);
   }
 
   /**
-   * Like {@link #text(List)}.
+   * Returns the text of a product file like {@link #text(List)}, but in the given form of CSV, and
+   * optionally with a column for the reserved units.
    *
-   * @param reserved the reserved units of each product, which reading adds to the quantity; null
-   *     for a file without that column
+   * @param reserved the reserved units of each product, which are added to the quantity when the
+   *     file is read; null for a file without that column
    */
   public static String text(List<Item> items, @Nullable Map<String, Long> reserved, CsvForm form) {
     boolean hasRules = items.stream().anyMatch(i -> i.restock() != null || i.limit() != null);

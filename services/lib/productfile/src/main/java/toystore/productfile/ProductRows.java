@@ -28,7 +28,11 @@ import toystore.protocol.api.Price;
 import toystore.protocol.api.RestockPolicy;
 import toystore.settings.ConfigException;
 
-/** Turns the rows of one file into products, and refuses those that might be misread. */
+/**
+ * Turns the rows of one product file into products, and refuses rows that might be misread. An
+ * <em>unread column</em> is a column of the file that is not mapped to any of {@link
+ * ProductCsv#COLUMNS}. An <em>export</em> is a file from Shopify or WooCommerce.
+ */
 final class ProductRows {
   private static final String NAME = "name";
   private static final String PRICE = NumberNotation.PRICE;
@@ -44,7 +48,11 @@ final class ProductRows {
 
   private static final Pattern CURRENCY_TITLE = Pattern.compile("(?i)(price.?)?currency(.?code)?");
 
-  /** An export has rules of its own for what the shop does not offer, and for its sale prices. */
+  /**
+   * Matches the titles of an export's columns for availability and for the dates of sale prices.
+   * {@link ShopExport} has its own rules for these columns, so they are not checked as unread
+   * columns.
+   */
   private static final Pattern SHOP_TITLE =
       Pattern.compile(
           "(?i)status|published|visibility in catalog|in stock[?]|available|date sale price .*");
@@ -71,17 +79,24 @@ final class ProductRows {
   /** The indexes of the columns in which some row has a value. */
   private final BitSet filledColumns = new BitSet();
 
-  /** The unread columns that could keep products from being sold or offered, by their indexes. */
+  /**
+   * The unread columns whose titles resemble a column that restricts a sale, by their indexes.
+   * Ignoring their values could sell or list a product against the seller's intent.
+   */
   private final Map<Integer, SimilarColumn> similarColumns = new LinkedHashMap<>();
 
-  /** The indexes of the other unread columns, unless the user passes over them. */
+  /**
+   * The indexes of the other unread columns, except those that the user has asked to ignore. Their
+   * cells are checked for future dates and for other currencies.
+   */
   private final Set<Integer> foreignColumns = new LinkedHashSet<>();
 
   /**
-   * Finds the columns.
+   * Finds the columns in the header of the table.
    *
-   * @param chosen what the user says that the file calls some columns
-   * @param shop the format of the file, or null if each row is a product
+   * @param chosen the user's {@code --columns} option, which maps some columns to their titles in
+   *     the file. An empty title means that the column is ignored
+   * @param shop the format of an export, or null for a file in which each row is a product
    */
   ProductRows(
       CsvTable table,
@@ -121,7 +136,8 @@ final class ProductRows {
       String title = titles.getOrDefault(column, column);
       List<Integer> found = title.isEmpty() ? List.of() : table.columns(title);
       if (found.isEmpty() && !titles.containsKey(column) && !column.equals(ProductCsv.RESERVED)) {
-        // Passing over a column "Opens at" would open the sale at once.
+        // Also accept a title with spaces instead of underscores. If a column "Opens at" were
+        // ignored, the sale would open at once.
         found = table.columns(column.replace('_', ' '));
       }
       if (found.size() > 1) {
@@ -130,7 +146,8 @@ final class ProductRows {
             "columns %d and %d are both called %s; rename one"
                 .formatted(found.get(0) + 1, found.get(1) + 1, title));
       }
-      // With --columns quantity=Limit, that column is not the limit too.
+      // Each column of the file is read only once. With --columns quantity=Limit, the column Limit
+      // is the quantity and not also the limit.
       if (!found.isEmpty() && !columns.containsValue(found.getFirst())) {
         columns.put(column, found.getFirst());
       }
@@ -155,7 +172,9 @@ final class ProductRows {
         continue;
       }
       for (String column : known) {
-        // A product that is not listed still sells, so that column does not stand for a status.
+        // Check a column such as "Status" even if the file has the column listed. An unlisted
+        // product can still be bought, so listed cannot replace a column that says that a product
+        // is not for sale.
         boolean lacking = column.equals("listed") || !columns.containsKey(column);
         if (lacking && !titles.containsKey(column) && SimilarColumn.resembles(title, column)) {
           similarColumns.putIfAbsent(i, new SimilarColumn(title, column));
@@ -178,7 +197,10 @@ final class ProductRows {
     return title.isEmpty() ? "column " + (index + 1) : title;
   }
 
-  /** The user can name an unread column by its title, or by the column that it looks like. */
+  /**
+   * Returns whether the user has asked to ignore an unread column. The user can give the column's
+   * own title, or the name of the known column that it resembles.
+   */
   private boolean isPassedOver(String title) {
     return chosen.keySet().stream()
         .filter(key -> "".equals(chosen.get(key)))
@@ -214,7 +236,8 @@ final class ProductRows {
 
   ProductCsv.Content read() throws IOException {
     BadRows bad = new BadRows(table.fileName());
-    // Sorting a sheet together with its header moves products above the header.
+    // Refuse product rows above the header. They end up there if the user sorts a sheet together
+    // with its header.
     table.forEachTitle((row, line) -> {
       if ((DIGITS.matcher(cell(row, PRICE)).matches()
               || SetupColumns.isYes(cell(row, SetupColumns.IS_POOL)))
@@ -226,7 +249,8 @@ final class ProductRows {
                 + "; move or delete it");
       }
     });
-    // The second pass finds the malformed rows again.
+    // The first pass only learns about the file, such as its notation of numbers. Its problems are
+    // discarded, because the second pass finds the malformed rows again.
     table.forEachRow(new BadRows(table.fileName()), this::learn);
     try {
       numbers.requireOwnCurrency(title(index(PRICE)));
@@ -297,7 +321,10 @@ final class ProductRows {
                     : ""));
   }
 
-  /** Each column is named once, because the user mends it as a whole. */
+  /**
+   * Checks the cells of a row in the {@link #foreignColumns}. Each column is reported only once,
+   * because the user fixes the whole column at once.
+   */
   private void checkForeignCells(List<String> row, int line, BadRows bad) {
     foreignColumns.removeIf(index -> {
       String problem = foreignProblem(title(index), CsvTable.cell(row, index));
@@ -308,7 +335,12 @@ final class ProductRows {
     });
   }
 
-  /** No list has all the titles that people give to an opening, so the values decide. */
+  /**
+   * Returns a problem if a cell of an unread column has a future date, or has another currency than
+   * the store's. Otherwise returns null. A future date may be the opening time of a sale. People
+   * give such a column too many different titles to list them all, so this method looks at the
+   * values.
+   */
   private @Nullable String foreignProblem(String title, String cell) {
     if (FutureDate.isIn(cell, now, store.zone()) || FutureDate.isDayNumber(title, cell, now)) {
       return "the column %s is not read, but '%s' looks like a future date; if it opens or closes the sale, read it with --columns 'opens_at=%1$s' or 'closes_at=%1$s', and if an evening begins then, with 'starts_at=%1$s'"
@@ -343,7 +375,9 @@ final class ProductRows {
     String written = cells.text(NAME);
     boolean pool = Boolean.TRUE.equals(cells.optional(SetupColumns.IS_POOL, SetupColumns::yesOrNo));
     boolean lacksNumber = cells.text(PRICE).isEmpty() || cells.text(QUANTITY).isEmpty();
-    // The totals of an export include rows that are left out, so no sum can prove them.
+    // A row with a name such as "Total" is refused without checking any sum if it lacks a number,
+    // or if it is in an export and has no leading apostrophe. The totals of an export include rows
+    // that the import leaves out, so they cannot be recognized by their sums.
     boolean isDoubtful = lacksNumber || (shop != null && !written.startsWith("'"));
     requireNoTotals(!pool && isDoubtful && TotalsRows.isWordForTotal(written), written);
     Price price =
@@ -381,7 +415,8 @@ final class ProductRows {
       cells.refuse(RESTOCK, "a pool never refills itself; leave the cell empty");
     }
     if (name == null || price == null || quantity == null || !cells.problems.isEmpty()) {
-      // In an export, a row may have many lines, and no cell with its name.
+      // Add the product's name to the message if the line number may not be enough. In an export, a
+      // row can span many lines, and may have no cell with the product's name.
       boolean needsName = !written.isEmpty() && (shop != null || name == null);
       throw new IllegalArgumentException(
           String.join("; ", cells.problems)
@@ -413,8 +448,9 @@ final class ProductRows {
   }
 
   /**
-   * A separator in a value without quotation marks, as in 1,499.00, moves all later cells. Empty
-   * cells at the end may differ from the header only where they cannot hide this.
+   * Refuses a row whose number of cells suggests that its cells have shifted. A separator in a
+   * value without quotation marks, as in 1,499.00, shifts all later cells. A row may have more or
+   * fewer empty cells at its end than the header only if this cannot hide such a shift.
    */
   private void requireWidth(List<String> row, int line) {
     if (shop != null && row.size() < table.header().size() && shop.explainsShortRow(line)) {

@@ -11,7 +11,10 @@ public final class ProductWarnings {
   private final Map<String, List<String>> products = new LinkedHashMap<>();
 
   /**
-   * @param mostNamed a line only counts the products beyond this number
+   * Creates an empty list of warnings.
+   *
+   * @param mostNamed the most products that one line lists by name. Further products appear only as
+   *     a count, as in "and 3 more"
    */
   public ProductWarnings(int mostNamed) {
     this.mostNamed = mostNamed;
@@ -24,7 +27,7 @@ public final class ProductWarnings {
   /**
    * Adds a product to a warning.
    *
-   * @param fact continues the sentence that the name begins
+   * @param fact a text that is printed after the product's name, such as "has -3"; can be empty
    */
   public void add(String warning, String name, String fact) {
     products

@@ -7,7 +7,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import toystore.internal.http.ApiException;
 
-/** The cells of one row of a product file by their columns, and what is wrong with them. */
+/**
+ * The cells of one row of a product file, by column name, and the problems that were found while
+ * parsing them.
+ */
 final class RowCells {
   final List<String> problems = new ArrayList<>();
   private final Map<String, String> texts;
@@ -26,7 +29,7 @@ final class RowCells {
     return text(column).isEmpty() ? null : value(column, parser);
   }
 
-  /** Null if the cell is wrong. */
+  /** Parses the cell of a column. If the cell is invalid, records a problem and returns null. */
   <T> @Nullable T value(String column, Function<String, T> parser) {
     try {
       return parser.apply(text(column));

@@ -27,13 +27,22 @@ final class SetupColumns {
       Stream.concat(Stream.of(IS_POOL), SetupField.names(field -> !field.describes()).stream())
           .toList();
 
-  /** The further columns of a file with descriptions. */
+  /**
+   * The additional columns of a file in which products or pools have descriptions, such as a title.
+   */
   static final List<String> DESCRIBING = SetupField.names(SetupField::describes);
 
-  /** Other files have such columns too, so only one with is_pool and part_of means ours. */
+  /**
+   * The description columns whose names also occur in unrelated files, with other meanings. By
+   * default they are read only if the file has both {@code is_pool} and {@code part_of}, which
+   * shows that it is in the store's format.
+   */
   static final List<String> OFTEN_FOREIGN = List.of("title", "group", "part_of", "door");
 
-  /** The word none removes a text. An apostrophe before it makes it a text. */
+  /**
+   * Matches the word "none" after any number of apostrophes. In a text column, the bare word clears
+   * the stored text. A leading apostrophe escapes it, so that the text itself can be "none".
+   */
   private static final Pattern LIKE_NONE = Pattern.compile("(?i)'*" + SaleTimes.NONE);
 
   private static final Pattern YES = Pattern.compile("(?i)yes|y|true|1");
@@ -57,7 +66,10 @@ final class SetupColumns {
     return isYes(text);
   }
 
-  /** The setup of a row, or null if it has none. */
+  /**
+   * Reads the pools, sale times, queue and description of a row. Returns null if the row sets none
+   * of them.
+   */
   @Nullable SetupChange read(RowCells cells, boolean pool, ToLongFunction<String> paceOf) {
     SetupChange setup =
         SetupField.read(field -> {
@@ -66,7 +78,8 @@ final class SetupColumns {
           if (value == null || field.fits(pool)) {
             return value;
           }
-          // A spreadsheet may fill a whole column with no, none or 0.
+          // This field does not apply to this kind of row. Its default value is tolerated, because
+          // a spreadsheet user may fill a whole column with no, none or 0.
           if (!value.equals(field.in(ItemSetup.PLAIN))) {
             cells.refuse(
                 field.toString(),
@@ -106,7 +119,7 @@ final class SetupColumns {
     return time.ms();
   }
 
-  /** The cells for {@link #ALL}. */
+  /** Returns an item's cells for the columns in {@link #ALL}. */
   static List<Object> cells(Item item, CsvForm form) {
     SetupChange setup = requireNonNullElse(item.setup(), SetupChange.NONE);
     return Stream.concat(
@@ -117,7 +130,10 @@ final class SetupColumns {
         .toList();
   }
 
-  /** The cells for {@link #DESCRIBING}. They are empty for a default. */
+  /**
+   * Returns an item's cells for the columns in {@link #DESCRIBING}. A field that has its default
+   * value gets an empty cell.
+   */
   static List<Object> describingCells(Item item, CsvForm form) {
     SetupChange setup = ItemSetup.after(item);
     return Stream.of(SetupField.values())

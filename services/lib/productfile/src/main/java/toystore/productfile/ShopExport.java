@@ -12,12 +12,19 @@ import org.jspecify.annotations.Nullable;
 import toystore.internal.text.ProductName;
 import toystore.productfile.ProductCsv.ShopRow;
 
-/** The product file of another shop system, in which not every row is a product. */
+/**
+ * A product file that another shop system has exported. This class translates its rows into the
+ * store's own format. Not every row of such a file is a product. Below, "the shop" is that other
+ * system, and "the store" is this one.
+ */
 abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
-  /** A shop that takes back orders has negative stock. WooCommerce adds apostrophes to it. */
+  /**
+   * Matches a negative stock figure, which occurs if the shop accepts backorders. WooCommerce adds
+   * apostrophes to such a figure.
+   */
   private static final Pattern NEGATIVE = Pattern.compile("'?[-−][0-9][0-9.,]*'?");
 
-  /** A spreadsheet may give the number of a flag decimal places. */
+  /** Matches the values that mean "yes". A spreadsheet may have turned the flag 1 into 1.00. */
   private static final Pattern YES =
       Pattern.compile("(?i)1([.,]0+)?|true|yes|continue|notify|backorder");
 
@@ -27,7 +34,10 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
 
   final CsvTable table;
 
-  /** These name all their products, because nothing else shows which ones were left out. */
+  /**
+   * The warnings about this file. Each warning lists all its products by name, because the user has
+   * no other way to learn which products were left out.
+   */
   final ProductWarnings warnings = new ProductWarnings(Integer.MAX_VALUE);
 
   final Map<Integer, ShopRow> rows = new LinkedHashMap<>();
@@ -38,7 +48,10 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
     this.table = table;
   }
 
-  /** Recognises an export by its header. Null for any other file. */
+  /**
+   * Recognises an export by its header. Returns null if the file is not an export of a known shop
+   * system.
+   */
   static @Nullable ShopExport find(String fileName, String text) throws IOException {
     for (List<String> header : ShopifyExport.HEADERS) {
       CsvTable table = CsvTable.find(fileName, text, header);
@@ -50,10 +63,22 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
     return table.has(WooCommerceExport.HEADER) ? new WooCommerceExport(table) : null;
   }
 
-  /** Why the file has no column for the stock, and what helps. Null if it has one. */
+  /**
+   * Returns a message that explains why the file has no column for the stock and what the user can
+   * do. Returns null if the file has such a column.
+   */
   abstract @Nullable String whyNoStock();
 
-  /** A product as the shop offers it. The price is the text of a cell. */
+  /**
+   * A product as the shop offers it.
+   *
+   * @param name the name to import, which is one of the next two names
+   * @param plainName the name without Shopify's handle, which is the product's unique id in that
+   *     shop
+   * @param nameWithHandle the name with the handle appended; equal to {@code plainName} if there is
+   *     no handle
+   * @param price the unparsed text of the price cell
+   */
   record Offer(
       String name, String plainName, String nameWithHandle, String price, boolean isPublished) {
     Offer(String name, String price, boolean isPublished) {
@@ -64,22 +89,32 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
   /** The name of the shop system. */
   abstract String system();
 
-  /** Maps name, price, quantity and restock to what this file calls them. */
+  /** Maps the store's columns name, price, quantity and restock to their titles in this file. */
   abstract Map<String, String> titles();
 
-  /** Sees every row before the first {@link #offer}, because a variant may precede its product. */
+  /**
+   * Collects facts from a row in a first pass. It is called for every row before the first call of
+   * {@link #offer}, because the row of a variant may precede the row of its product.
+   */
   abstract void learn(List<String> row, int line);
 
-  /** Whether the shop itself has written the row of this line with fewer cells than the header. */
+  /**
+   * Returns whether the row in this line has fewer cells than the header because the shop wrote it
+   * that way, and not because the file is damaged.
+   */
   boolean explainsShortRow(int line) {
     return false;
   }
 
-  /** The product of a row, or null for a row that only belongs to other rows. */
+  /**
+   * Returns the product that a row describes, or null if the row is not a product itself, such as
+   * an additional picture or the parent of variants.
+   */
   abstract @Nullable Offer offer(List<String> row);
 
   /**
-   * Warns of what the store reads differently in a product that is not left out.
+   * Adds warnings about the ways in which the store will sell an imported product differently from
+   * the shop.
    *
    * @param ownPrice whether the user has chosen the column of the price
    */
@@ -88,30 +123,33 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
   /** Whether the shop sells the product of a row, but does not list it for its visitors. */
   abstract boolean isHidden(List<String> row);
 
-  /** The cell with the shop's answer to "keep selling when sold out?". */
+  /**
+   * Returns the cell that says whether the shop accepts backorders, that is, keeps selling the
+   * product when it is sold out.
+   */
   abstract String backOrders(List<String> row);
 
-  /** What decides in the shop whether a product can be bought. */
+  /** How the shop decides whether a product is in stock. */
   enum Supply {
-    /** The figure and the rule of its row. */
+    /** The stock figure and the backorder setting in the product's row decide. */
     COUNTED,
-    /** Nothing, so a figure in its row has no meaning. */
+    /** The shop does not track the stock, so a stock figure in the row has no meaning. */
     UNTRACKED,
-    /** The seller, who has marked it as sold out. */
+    /** The seller has marked the product as sold out. */
     SOLD_OUT,
-    /** The figure of its parent, which other variations use too. */
+    /** The product is a variation that shares the stock of its parent with other variations. */
     SHARED,
-    /** Another shop, to which this one only links. */
+    /** Another shop sells the product, and the exporting shop only links to it. */
     EXTERNAL
   }
 
   abstract Supply supply(List<String> row);
 
   /**
-   * Rewrites the cells of a row as a plain product file would have them.
+   * Rewrites the cells of a row as a file in the store's own format would have them.
    *
    * @param chosen the titles of the columns that the user has chosen
-   * @return false if the row is no product, or is left out with a warning
+   * @return false if the row is not a product, or is left out with a warning
    */
   final boolean rewrite(
       List<String> row, int line, Map<String, String> cells, Map<String, String> chosen) {
@@ -159,8 +197,9 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
   }
 
   /**
-   * Cuts the middle out of a long name, because the options stand at its end. The checksum keeps
-   * such names apart, and lets a later import find the same product, so it must never change.
+   * Shortens a name that is too long. It removes the middle, because the options of a variant, such
+   * as its size, are at the end. An appended hash of the full name keeps shortened names distinct.
+   * A later import finds the same product by the shortened name, so this formula must never change.
    */
   private static String shortened(String name) {
     if (name.codePointCount(0, name.length()) <= ProductName.MAX_LENGTH) {
@@ -184,7 +223,8 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
     cells.computeIfPresent("restock", (_, cell) -> restock(hasOwnRule ? cell : backOrders(row)));
     boolean refills = "auto".equalsIgnoreCase(cells.get("restock"));
     if (refills && !hasOwnRule) {
-      // Only the seller's own column makes a product refill.
+      // The shop's backorder setting never turns on automatic refills. Only a restock column that
+      // the seller has added or chosen does.
       cells.put("restock", "");
     }
     String stock = cells.getOrDefault("quantity", "");
@@ -220,7 +260,10 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
     return true;
   }
 
-  /** Whether a cell has a value from a column that the seller has added or chosen instead. */
+  /**
+   * Returns whether a cell has a value from a column that the seller has added to the export, or
+   * has chosen instead of the shop's usual column.
+   */
   private boolean isFromSeller(
       String column, Map<String, String> cells, Map<String, String> chosen) {
     String usual = titles().getOrDefault(column, column);
@@ -241,7 +284,10 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
     };
   }
 
-  /** The rule that is closest to a cell of {@link #backOrders}. */
+  /**
+   * Translates a cell of {@link #backOrders} to the closest restock policy: "auto" for yes, and
+   * "never" for no. Returns any other text unchanged.
+   */
   private static String restock(String cell) {
     return NO.matcher(cell).matches() ? "never" : YES.matcher(cell).matches() ? "auto" : cell;
   }
@@ -254,7 +300,10 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
     return YES.matcher(cell).matches();
   }
 
-  /** The first of these titles that the file has, or else the first one. */
+  /**
+   * Returns the first of these titles that the file has. If it has none of them, returns {@code
+   * titles[0]}.
+   */
   final String title(String... titles) {
     for (String title : titles) {
       if (has(title)) {
@@ -268,7 +317,10 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
     return !columns.computeIfAbsent(title, table::columns).isEmpty();
   }
 
-  /** A cell of the column that {@link #title} chooses; empty if there is none. */
+  /**
+   * Returns the row's cell in the first of these columns that the file has, or an empty text if it
+   * has none of them.
+   */
   final String cell(List<String> row, String... titles) {
     List<Integer> found = columns.computeIfAbsent(title(titles), table::columns);
     return found.isEmpty() ? "" : CsvTable.cell(row, found.getFirst());

@@ -14,11 +14,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shopify's product file. The rows of one product have the same handle, and only the first has the
- * title and the status. Each row is a variant, or only a further picture.
+ * Shopify's product file. The rows of one product have the same <em>handle</em>, which is Shopify's
+ * unique id of the product. Only the first of these rows has the title and the status. Each row is
+ * a variant of the product, or only adds a picture.
  */
 final class ShopifyExport extends ShopExport {
-  /** Shopify has renamed its columns, and files with both kinds of names are in use. */
+  /**
+   * The column titles by which an export is recognised, in their old and their new form. Shopify
+   * has renamed its columns, and files of both forms are in use.
+   */
   static final List<List<String>> HEADERS =
       List.of(List.of("Handle", "Title", "Variant Price"), List.of("URL handle", "Title", "Price"));
 
@@ -41,9 +45,16 @@ final class ShopifyExport extends ShopExport {
 
   private final Map<String, Listing> listings = new HashMap<>();
 
-  /** The options of the variants of each handle, and the published handles of each title. */
+  /**
+   * Maps each handle to the option values of its variants, such as "red / large", ignoring letter
+   * case.
+   */
   private final Map<String, Set<String>> variants = new HashMap<>();
 
+  /**
+   * Maps each title, ignoring letter case, to the handles of the published products with that
+   * title.
+   */
   private final Map<String, Set<String>> handles = new HashMap<>();
 
   private record Listing(String title, boolean isPublished, boolean isHidden) {}
@@ -71,9 +82,10 @@ final class ShopifyExport extends ShopExport {
   }
 
   /**
-   * Explains why Shopify's inventory file is not enough.
+   * Refuses Shopify's inventory file, which has no prices, with advice on what to import instead.
+   * Does nothing for other files.
    *
-   * @throws ConfigException if the text is such a file
+   * @throws ConfigException if the text is an inventory file
    */
   static void refuseInventory(String fileName, String text) throws IOException {
     CsvTable table = CsvTable.find(fileName, text, INVENTORY_HEADER);
@@ -99,7 +111,11 @@ final class ShopifyExport extends ShopExport {
     }
   }
 
-  /** An active product that the online store does not show may be sold in other ways. */
+  /**
+   * Reads a product's title and visibility from its first row. An active product that the online
+   * store does not show is treated as published but hidden, because the seller may sell it in other
+   * ways.
+   */
   private Listing listing(List<String> row) {
     String status = cell(row, "Status").toLowerCase(Locale.ROOT);
     boolean isOnline = isYesOrEmpty(cell(row, "Published", "Published on online store"));
@@ -159,7 +175,11 @@ final class ShopifyExport extends ShopExport {
         isTaken ? withHandle : name, name, withHandle, cell(row, price), listing.isPublished());
   }
 
-  /** Titles need not be unique. The lowest handle keeps the name, however the file is sorted. */
+  /**
+   * Returns whether another product has the same title and options, and gets the plain name.
+   * Shopify's titles need not be unique. The product with the alphabetically first handle gets the
+   * plain name, so that the result does not depend on the order of the rows.
+   */
   private boolean isTaken(String title, String options, String own) {
     return handles.getOrDefault(ignoringCase(title), Set.of()).stream()
         .filter(other -> other.compareTo(own) < 0)

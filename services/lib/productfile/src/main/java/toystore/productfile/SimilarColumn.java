@@ -5,8 +5,12 @@ import java.util.Locale;
 import toystore.internal.text.Spelling;
 
 /**
- * An unread column whose title is a misspelling or another word for one that restricts a sale.
- * Passing over it would open a sale at once, sell beyond a pool, or offer a draft.
+ * A column that the import does not read, but whose title is a misspelling or a synonym of a column
+ * that restricts a sale. If the import silently ignored it, the store could open a sale at once,
+ * sell more than a pool has, or offer a product that is only a draft.
+ *
+ * @param title the title of the column in the file
+ * @param meant the known column that the title resembles
  */
 record SimilarColumn(String title, String meant) {
   private static final String OFFERS =
@@ -18,7 +22,10 @@ record SimilarColumn(String title, String meant) {
   private static final String SALE = "((ticket)?sales?)?";
   private static final String WHEN = "(at|on|date|time)?";
 
-  /** Whether a title means a column. A short name allows fewer edits, or user would mean uses. */
+  /**
+   * Returns whether a title is a synonym or a misspelling of a known column. A short column name
+   * allows a smaller edit distance. Otherwise the title "user" would match the column "uses".
+   */
   static boolean resembles(String title, String column) {
     String otherTitles =
         switch (column) {
@@ -41,6 +48,10 @@ record SimilarColumn(String title, String meant) {
     return text.toLowerCase(Locale.ROOT).replaceAll("\\P{L}", "");
   }
 
+  /**
+   * Throws an {@link IllegalArgumentException} unless the cell is empty or has a value that
+   * restricts nothing, such as "yes" in a column "Published".
+   */
   void requireHarmless(String cell) {
     boolean offers = meant.equals("listed") && !word(title).matches(HIDES);
     String harmless = offers ? "|y|yes|true|[1-9]\\d*|" + OFFERS : "|no?|none|false|0";

@@ -2,23 +2,34 @@ package toystore.productfile;
 
 import java.util.regex.Pattern;
 
-/** Keeps a spreadsheet from taking a user's text in a CSV file for a formula. */
+/**
+ * Escapes users' texts in a CSV file, so that a spreadsheet does not run them as formulas (CSV
+ * injection). The escape is an apostrophe at each position at which a formula could begin.
+ */
 public final class SpreadsheetText {
   /**
-   * The start of a text, and where a spreadsheet that splits at semicolons would begin a cell.
-   * Apostrophes count too, so that {@link #unescape} gives back every text.
+   * Matches a position at which a formula could begin: at the start of the text, or after a
+   * semicolon, tab or line break, where a spreadsheet might begin a new cell. It also matches if
+   * apostrophes already precede the formula, so that {@link #unescape} restores every text exactly.
    */
   private static final String BEFORE_FORMULA =
       "(?:^(?='*[-=+@\t\r\n])|(?<=[;\t\r\n])(?=['\"\\s]*[-=+@]))";
 
-  /** Where a spreadsheet that splits at commas would begin a cell. */
+  /**
+   * Matches a position after a comma at which a formula could begin, if a spreadsheet splits the
+   * text at commas.
+   */
   private static final String AFTER_COMMA = "(?<=,)(?=['\"\\s]*[-=+@])";
 
   private static final String ANYWHERE = "(?:" + BEFORE_FORMULA + "|" + AFTER_COMMA + ")";
 
   private static final Pattern AMONG_SEMICOLONS = Pattern.compile(ANYWHERE);
 
-  /** Quotation marks protect a comma here, so only what looks like a mark needs one. */
+  /**
+   * The positions to escape in a comma-separated file. There a cell with a comma is in quotation
+   * marks, so a spreadsheet does not split it. A position after a comma needs an escape only if the
+   * text has an apostrophe there, which {@link #unescape} would otherwise remove.
+   */
   private static final Pattern AMONG_COMMAS =
       Pattern.compile(BEFORE_FORMULA + "|" + AFTER_COMMA + "(?=')");
 
@@ -34,7 +45,8 @@ public final class SpreadsheetText {
   }
 
   /**
-   * Whether no pattern can match. Most texts are plain, and the patterns take much longer to tell.
+   * Returns true if the text certainly needs no escape. This is a fast path: it covers most texts,
+   * and the regular expressions are much slower.
    */
   private static boolean isPlain(String text) {
     for (int i = 0; i < text.length(); i++) {
@@ -45,7 +57,10 @@ public final class SpreadsheetText {
     return true;
   }
 
-  /** Needs no form, because a spreadsheet may have saved the file in the other one. */
+  /**
+   * Removes the apostrophes that {@link #escape} has added. It handles both forms of CSV alike,
+   * because a spreadsheet may have saved the file with another separator than it was exported with.
+   */
   public static String unescape(String cell) {
     return MARKED.matcher(cell).replaceAll("");
   }

@@ -8,17 +8,24 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The currency of a store, which the amounts in files and commands must obey. */
+/**
+ * The currency of a store. This class checks that the amounts in files and commands are valid in
+ * this currency.
+ */
 public final class StoreCurrency {
-  /** A store without a currency takes any amount. */
+  /** The value for a store that has no currency set. It accepts any amount. */
   public static final StoreCurrency NONE = new StoreCurrency(() -> "");
 
-  /** A symbol can have the first letters of its code before it, as in US$. */
+  /**
+   * Matches a currency symbol, optionally after the first letters of the currency's code, as in
+   * US$.
+   */
   private static final Pattern SYMBOL = Pattern.compile("([A-Z]{0,2})(\\p{Sc})");
 
   /**
-   * The words in the English names of the currencies that a sign stands for, where Unicode's name
-   * of the sign does not tell them. The JDK of the container image knows no other languages.
+   * Maps a currency sign to a pattern for the English names of the currencies that use this sign.
+   * It lists only the signs whose Unicode name is not enough to find these currencies. The names
+   * are English because the JDK of the container image has no data for other languages.
    */
   private static final Map<String, String> WORDS =
       Map.of(
@@ -36,8 +43,10 @@ public final class StoreCurrency {
   private final Supplier<String> code;
 
   /**
-   * @param code that of ISO 4217, or an empty text. A whole number without a currency sign fits
-   *     every store, so the code is asked only for other amounts
+   * Creates a currency whose code is looked up only when it is needed.
+   *
+   * @param code supplies the ISO 4217 code, or an empty text if the store has no currency. It is
+   *     not called for a whole number without a currency sign, which is valid in every store
    */
   public StoreCurrency(Supplier<String> code) {
     this.code = code;
@@ -47,7 +56,7 @@ public final class StoreCurrency {
     return !code.get().isEmpty();
   }
 
-  /** Whether the currency has no smaller unit, as the yen. */
+  /** Returns whether the currency has only whole amounts, like the yen. */
   boolean isWhole() {
     return isSet() && Currency.getInstance(code.get()).getDefaultFractionDigits() == 0;
   }
@@ -65,7 +74,7 @@ public final class StoreCurrency {
     }
   }
 
-  /** Refuses an amount that nobody can pay. */
+  /** Refuses an amount with a fraction if the currency has only whole amounts. */
   void requirePayable(BigDecimal amount, String text) {
     if (amount.stripTrailingZeros().scale() > 0 && isWhole()) {
       throw new IllegalArgumentException(
@@ -81,7 +90,8 @@ public final class StoreCurrency {
     String words = WORDS.get(sign.replace(".", ""));
     Matcher symbol = SYMBOL.matcher(sign);
     if (symbol.matches() && currency.getCurrencyCode().startsWith(symbol.group(1))) {
-      // Unicode has names such as TURKISH LIRA SIGN.
+      // Take the currency's name from the Unicode name of the sign, such as LIRA from TURKISH LIRA
+      // SIGN.
       String name = Character.getName(symbol.group(2).codePointAt(0));
       words = WORDS.getOrDefault(symbol.group(2), name.replace(" SIGN", "").replaceAll(".* ", ""));
     }

@@ -15,11 +15,12 @@ import toystore.internal.stored.catalog.SaleTimes;
 import toystore.internal.stored.catalog.SetupChange;
 
 /**
- * A sale time as people write it. The year comes first, because 01/02 has two meanings, and the
- * time of day is required, because a spreadsheet may have dropped it.
+ * A sale time that a person has written, such as {@code 2030-01-31 10:00}. The year must come
+ * first, because a date such as 01/02 is ambiguous. The time of day is required, because a date
+ * without it may be the result of a spreadsheet dropping the time.
  *
  * @param ms milliseconds since 1970, or {@link SetupChange#NO_TIME}
- * @param isLocal whether the text had no offset
+ * @param isLocal whether the text had no offset from UTC
  */
 public record TimeText(long ms, boolean isLocal) {
   private static final Pattern TIME =
@@ -28,10 +29,11 @@ public record TimeText(long ms, boolean isLocal) {
               + "\\h*(Z|(?:UTC|GMT)(?:[-+]0?0(?::?00)?)?|[-+]\\d\\d(?::?\\d\\d)?)?");
 
   /**
-   * Reads a time, or "none".
+   * Reads a time, or the word "none".
    *
-   * @param zone asked only for a time without an offset
-   * @throws IllegalArgumentException if the text is not exactly one moment
+   * @param zone supplies the time zone; it is called only for a time without an offset
+   * @throws IllegalArgumentException if the text is not a valid time, or is a local time that a
+   *     change of the clocks skips or repeats
    */
   public static TimeText parse(String text, Supplier<ZoneId> zone) {
     if (text.equalsIgnoreCase(SaleTimes.NONE)) {
@@ -75,13 +77,18 @@ public record TimeText(long ms, boolean isLocal) {
                     zone, local, local.atOffset(offsets.get(0)), local.atOffset(offsets.get(1))));
   }
 
-  /** A moment as {@link Instant#toString} writes it, but in a zone and with its offset. */
+  /**
+   * Formats a time like {@link Instant#toString}, but as the local time of a zone, with its offset.
+   */
   public static String format(Instant time, ZoneId zone) {
     ZoneOffset offset = zone.getRules().getOffset(time);
     return time.plusSeconds(offset.getTotalSeconds()).toString().replace("Z", offset.getId());
   }
 
-  /** A time in a zone, with its offset; or "none". */
+  /**
+   * Formats a time as the local time of a zone, with its offset. Returns "none" for {@link
+   * SetupChange#NO_TIME}.
+   */
   public static String format(long ms, ZoneId zone) {
     return ms == SetupChange.NO_TIME
         ? SaleTimes.NONE

@@ -6,8 +6,9 @@ import java.util.regex.Pattern;
 import toystore.productfile.ProductCsv.Item;
 
 /**
- * Tells rows of totals from products, one row after the other. A product that looks like such a row
- * has an apostrophe before its name in the file.
+ * Detects rows in a spreadsheet that hold totals and are not products. The caller passes the rows
+ * in the order of the file. If a real product looks like a row of totals, its name must have a
+ * leading apostrophe in the file.
  */
 final class TotalsRows {
   private static final Pattern WORD =
@@ -27,14 +28,20 @@ final class TotalsRows {
     return WORD.matcher(name).matches();
   }
 
-  /** Whether the name of the next row needs the apostrophe. It may already have it. */
+  /**
+   * Returns whether the next row looks like a row of totals, so that its name needs the leading
+   * apostrophe to be read as a product. The name may already have the apostrophe. Also adds the row
+   * to the running sums.
+   */
   boolean needsMark(Item row) {
     boolean isMarkedWord = row.name().startsWith("'") && isWordForTotal(row.name());
     boolean needs =
         isMarkedWord
             || (isWordForTotal(row.name()) && sumsLastRows(row))
             || (stocked >= 2 && row.quantity() == units && WITH_WORD.matcher(row.name()).matches())
-            // The third of the rows 1,1 and 2,2 and 3,3 is no total.
+            // Sums alone identify a total only below at least three rows with stock. Otherwise the
+            // third of three products with prices and quantities of 1, 2 and 3 would look like a
+            // total.
             || (stocked >= 3 && row.price().cents() == cents && row.quantity() == units);
     above.add(row);
     cents += row.price().cents();
@@ -43,7 +50,11 @@ final class TotalsRows {
     return needs;
   }
 
-  /** One sum is enough, because the other cell may hold an average, or the value of the stock. */
+  /**
+   * Returns whether the row's price or quantity is the sum over some of the rows directly above it.
+   * One matching sum is enough, because the other cell may hold an average, or the value of the
+   * stock. For a single row above, both cells must match.
+   */
   private boolean sumsLastRows(Item row) {
     long prices = 0;
     long quantities = 0;

@@ -11,8 +11,10 @@ import toystore.internal.stored.catalog.SaleTimes;
 import toystore.protocol.api.PoolUse;
 
 /**
- * The pools of a product as people write them: {@code Hall}, {@code Hall=4}, {@code Saturday +
- * Sunday}, or {@code none}. In a name, a backslash precedes each plus, equals sign and backslash.
+ * Parses and formats the list of pools that a product uses, as people write it: {@code Hall},
+ * {@code Hall=4}, {@code Saturday + Sunday}, or {@code none}. The number is how many units of the
+ * pool one unit of the product takes, and defaults to 1. In a pool's name, a backslash escapes each
+ * plus sign, equals sign and backslash.
  */
 public final class UsesText {
   private static final Pattern PART =
@@ -21,9 +23,10 @@ public final class UsesText {
   private UsesText() {}
 
   /**
-   * Reads the pools.
+   * Parses a list of pools.
    *
-   * @throws IllegalArgumentException if the text is no list of different pools
+   * @throws IllegalArgumentException if the text is malformed, has too many pools, or has a pool
+   *     twice
    */
   public static List<PoolUse> parse(String text) {
     List<PoolUse> uses = new ArrayList<>();
@@ -53,7 +56,10 @@ public final class UsesText {
     return List.copyOf(uses);
   }
 
-  /** Always writes the units, so that no name is taken for a number, a date or the word none. */
+  /**
+   * Formats a list of pools. It always writes the number of units, even {@code =1}, so that a
+   * pool's name cannot be mistaken for a number, a date or the word "none".
+   */
   public static String format(List<PoolUse> uses) {
     return uses.isEmpty()
         ? SaleTimes.NONE

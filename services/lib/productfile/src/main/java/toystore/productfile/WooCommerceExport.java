@@ -13,8 +13,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * WooCommerce's product file. A variable or grouped product is only the parent of other rows. A
- * variation names its parent by the parent's SKU, or by {@code id:} and its ID.
+ * WooCommerce's product file. A row of the type "variable" or "grouped" is not sold itself, and is
+ * only the parent of other rows. A variation refers to its parent by the parent's SKU, or by {@code
+ * id:} followed by the parent's ID.
  */
 final class WooCommerceExport extends ShopExport {
   private static final String TYPE = "Type";
@@ -29,23 +30,38 @@ final class WooCommerceExport extends ShopExport {
 
   static final List<String> HEADER = List.of(TYPE, NAME, PRICE);
 
-  /** The columns that exist only if a product needs them. A spreadsheet may add nameless ones. */
+  /**
+   * Matches the titles of the columns that WooCommerce appends only if a product needs them. It
+   * also matches an empty title, because a spreadsheet may append columns without a title.
+   */
   private static final Pattern ADDED_COLUMN =
       Pattern.compile("(?is)((attribute|download)\\h+[0-9]|meta:).*|");
 
-  /** The variable products, by each of their {@link #references}. */
+  /**
+   * The variable products, keyed by each text by which a variation can refer to them ({@link
+   * #references}).
+   */
   private final Map<String, Parent> parents = new HashMap<>();
 
-  /** The references that some variation uses. */
+  /** The references to parents that occur in the column {@code Parent} of any variation. */
   private final Set<String> usedReferences = new HashSet<>();
 
   /** The number of cells of each row, by its line. */
   private final NavigableMap<Integer, Integer> widths = new TreeMap<>();
 
-  /** The number of cells that every row has. */
+  /**
+   * The minimum number of cells of a row: the width of the header without the {@link #ADDED_COLUMN}
+   * columns at its end.
+   */
   private final int leastWidth;
 
-  /** If a parent limits the stock, its variations without a figure take their units from it. */
+  /**
+   * A variable product, which is the parent of variations.
+   *
+   * @param limitsStock whether it has a stock figure and allows no backorders. Its variations
+   *     without a figure of their own then share that stock
+   * @param isSingle whether the shop allows only one unit in each order
+   */
   private record Parent(
       String name, boolean isPublished, boolean limitsStock, boolean isSingle, boolean isHidden) {}
 
@@ -96,16 +112,19 @@ final class WooCommerceExport extends ShopExport {
   }
 
   private List<String> references(List<String> row) {
-    // A spreadsheet may give the ID decimal places, but not the text that refers to it.
+    // A spreadsheet may have turned the ID 12 into 12.00, while a variation still refers to it as
+    // id:12.
     String id = "id:" + cell(row, "ID").replaceFirst("[.,]0{1,2}$", "");
     return cell(row, "SKU").isEmpty() ? List.of(id) : List.of(id, cell(row, "SKU"));
   }
 
   /**
-   * WooCommerce writes batches of 50 rows, appends the columns that a batch needs, and takes the
-   * header from the last batch. So rows never get shorter, a short row has a neighbour of its
-   * width, and the last row is complete. A file that is cut off, or a row that has lost or gained a
-   * separator, does not look like this.
+   * Returns whether WooCommerce itself can have written this row with fewer cells than the header.
+   *
+   * <p>WooCommerce writes batches of 50 rows, appends the columns that a batch needs, and takes the
+   * header from the last batch. So a row is never shorter than the row above it, a short row has a
+   * neighbour of the same width, and the last row is complete. A file that is cut off, or a row
+   * that has lost or gained a separator, breaks this pattern.
    */
   @Override
   boolean explainsShortRow(int line) {
@@ -128,7 +147,7 @@ final class WooCommerceExport extends ShopExport {
     if (hasType(row, "external")) {
       return Supply.EXTERNAL;
     }
-    // A variation without a stock of its own has "parent" or nothing.
+    // If a variation has no stock of its own, its stock cell is "parent" or empty.
     boolean namesParent = stock(row).equalsIgnoreCase("parent");
     if (!stock(row).isEmpty() && !namesParent) {
       return Supply.COUNTED;
@@ -152,12 +171,18 @@ final class WooCommerceExport extends ShopExport {
     return cell(row, TYPE).toLowerCase(Locale.ROOT).contains(type);
   }
 
-  /** Only a variation depends on its parent. The parts of a grouped product are sold without it. */
+  /**
+   * Returns the parent of a variation, or null for any other row or if the file lacks the parent.
+   * The members of a grouped product are sold independently, so their parent is ignored.
+   */
   private @Nullable Parent parent(List<String> row) {
     return hasType(row, VARIATION) ? parents.get(cell(row, PARENT)) : null;
   }
 
-  /** A private product or a disabled variation has 0, and a draft has -1. */
+  /**
+   * Returns whether the row is published. The column {@code Published} has 0 for a private product
+   * or a disabled variation, and -1 for a draft.
+   */
   private boolean isPublished(List<String> row) {
     return isYesOrEmpty(cell(row, "Published"));
   }
@@ -170,7 +195,10 @@ final class WooCommerceExport extends ShopExport {
         : parent.isHidden();
   }
 
-  /** WordPress keeps an ampersand as in HTML, and the export escapes a comma in a value. */
+  /**
+   * Returns a text cell without the export's escapes. WordPress stores an ampersand as an HTML
+   * entity, and the export puts a backslash before a comma in a value.
+   */
   private String text(List<String> row, String title) {
     return cell(row, title).replace("&amp;", "&").replace("\\,", ",");
   }
@@ -198,7 +226,8 @@ final class WooCommerceExport extends ShopExport {
   void warnOfDifferences(List<String> row, String name, boolean ownPrice) {
     Parent parent = parent(row);
     boolean isSingle = isYes(cell(row, SINGLY)) || (parent != null && parent.isSingle());
-    // The store limits a customer and not an order, so it has no rule with the same meaning.
+    // WooCommerce limits the units in each order, but the store can only limit the units of each
+    // customer. So this setting is not imported.
     if (isSingle && cell(row, "limit").isEmpty()) {
       warnings.add(
           "WooCommerce's limit of one for each order is not read;"
@@ -214,7 +243,11 @@ final class WooCommerceExport extends ShopExport {
     }
   }
 
-  /** WooCommerce puts the options into the name of some variations, but not of all. */
+  /**
+   * Returns the name of a variation, including its options, such as its size. WooCommerce puts the
+   * options into the names of only some variations, so this method appends them if they are
+   * missing.
+   */
   private String variationName(List<String> row, String parent) {
     String name = cell(row, NAME).isEmpty() ? parent : text(row, NAME);
     List<String> options = new ArrayList<>();
@@ -231,7 +264,11 @@ final class WooCommerceExport extends ShopExport {
     return Pattern.compile("(?iU)(?<!\\w)" + Pattern.quote(word) + "(?!\\w)").matcher(name).find();
   }
 
-  /** The store has one price for a product, which never changes by itself. */
+  /**
+   * Returns whether the row has a discounted price without a start date or an end date. Only such a
+   * discount is imported, because the store has one price for each product and cannot change it on
+   * a schedule.
+   */
   private boolean hasLastingSale(List<String> row) {
     return !cell(row, SALE_PRICE).isEmpty()
         && (cell(row, "Date sale price starts") + cell(row, "Date sale price ends")).isEmpty();
