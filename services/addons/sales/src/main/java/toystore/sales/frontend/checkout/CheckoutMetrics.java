@@ -56,8 +56,8 @@ public final class CheckoutMetrics {
   }
 
   /**
-   * Like {@link #measured}, but also adds each success to the figures of {@link #successful}. Use
-   * it for a step that every buyer has to wait for.
+   * Like {@link #measured}, but also adds each success to the figures of {@link #successful}. It is
+   * meant for a step that every buyer has to wait for.
    */
   public Handler buying(String step, Handler handler) {
     return timed(step, neverWaiting(handler), null, true);

@@ -12,7 +12,7 @@ import toystore.sales.message.CallOffMessage;
 
 /**
  * Decides the next step of a call-off from the data that the leader has read. It makes no calls to
- * other nodes.
+ * other nodes. The seller's <em>choices</em> say for each product how its orders are refunded.
  *
  * @param before the call-off's newest state in the journal, or null if the pool has never had a
  *     call-off
@@ -70,9 +70,9 @@ record CallOffPlan(
   }
 
   /**
-   * Returns whether a new call-off may close the pool before the survey has read all orders, which
-   * can take long. It may if the request has a choice for every product found so far, and mentions
-   * no unknown product.
+   * Returns whether a new call-off may close the pool before the {@link PoolSurvey} has read all
+   * orders, which can take long. It may if the seller has made a choice (how to refund) for every
+   * product found so far, and no choice is for an unknown product.
    */
   boolean hurries(PoolSurvey survey) {
     return begins()

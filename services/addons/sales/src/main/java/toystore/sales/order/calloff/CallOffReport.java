@@ -39,7 +39,7 @@ record CallOffReport(
   private static final int MAX_ROW_BYTES = 900_000;
 
   /**
-   * Returns the answer.
+   * Returns the answer, with one row for each product.
    *
    * @param forecasts the sums that a dry run predicts, by product. They include the refunds that
    *     are already made. A product without a forecast shows only those refunds

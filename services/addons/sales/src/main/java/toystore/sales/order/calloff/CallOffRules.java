@@ -26,8 +26,9 @@ import toystore.sales.order.ticket.TicketIndex;
 import toystore.sales.order.ticket.TicketValues;
 
 /**
- * Decides the refund that one order gets in a call-off. A dry run uses the same rules as the
- * replicas do when they apply the real call-off.
+ * Decides the refund that one order gets in a call-off. The seller's {@link Choice} for the order's
+ * product says whether its tickets are cancelled, get a fixed amount, or get their fair share. A
+ * dry run uses the same rules as the replicas do when they apply the real call-off.
  */
 record CallOffRules(JournalBook journal, PoolCalledOff callOff) {
   private static final String REASON = "called off";

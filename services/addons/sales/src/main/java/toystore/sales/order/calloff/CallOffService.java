@@ -183,9 +183,9 @@ public final class CallOffService {
   }
 
   /**
-   * Reads the journal and the catalog, and plans the next step. The reads are ordered so that a
-   * concurrent sale cannot be missed: it appears either as held units in the catalog or as a record
-   * in the journal.
+   * Reads the journal and the catalog, and returns the plan for the next step. The reads are
+   * ordered so that a concurrent sale cannot be missed: it appears either as held units in the
+   * catalog or as a record in the journal.
    */
   private CallOffPlan look(CallOffMessage request, PoolRows rows, Deadline deadline)
       throws Exception {

@@ -19,21 +19,30 @@ import toystore.order.journal.Journal;
 import toystore.order.journal.JournalBook;
 
 /**
- * Works out from the journal who has taken the money of an order (promise P17). Stored records have
- * their meaning through these rules.
+ * Works out from the journal who took the money for an order: the shop online, the staff, or
+ * nobody, because it was free. A refund uses this to go back the way the money came (promise P17 in
+ * docs/internals/correctness.md).
+ *
+ * <p>The result is computed from the stored records each time, so a change of these rules would
+ * change the meaning of existing data.
  */
 public final class Payments {
   private Payments() {}
 
   /**
-   * Adds the smallest unit of this host's currency, once all replicas can read it. The hosts can
-   * have different settings, so the rules take the unit only from the log.
+   * Returns the order with the smallest unit of this host's currency added, if the feature level
+   * shows that all replicas can read that field. Hosts can have different currency settings, so the
+   * rules that apply a log entry take the unit only from that entry.
    */
   public static BoughtOrder inUnit(BoughtOrder bought, JournalBook journal, int unitCents) {
     return journal.level() >= FeatureLevel.SAFE_RESCUES ? bought.inUnit(unitCents) : bought;
   }
 
-  /** Adds how an order was paid, which never changes. An order of the shop stays as it is. */
+  /**
+   * Returns the order with its payment added, as {@code withPayment} does. The payment of an order
+   * never changes. A plain online sale, which has no payment label and is not part of an exchange,
+   * is returned unchanged.
+   */
   public static BoughtOrder addTo(BoughtOrder bought, Journal.View journal) {
     CheckoutRow checkout = checkoutOf(bought, journal);
     return checkout == null || (PaidBy.of(checkout) == null && checkout.exchange() == null)
@@ -41,14 +50,25 @@ public final class Payments {
         : withPayment(bought, checkout, journal);
   }
 
-  /** Follows exchanges back to a sale, or to a record that knows the payment, and then forward. */
+  /**
+   * Returns the order with its payment: how much of its total the shop took, how much staff took,
+   * and how much was free.
+   *
+   * <p>If the order comes from an exchange, this method follows the chain of exchanges back to the
+   * original sale, or to a record that stores the payment. It then carries that payment forward
+   * through each exchange.
+   */
   public static BoughtOrder withPayment(BoughtOrder bought, Journal.View journal) {
     return bought.paid() != null
         ? bought
         : withPayment(bought, checkoutOf(bought, journal), journal);
   }
 
-  /** Like the other method, given the checkout that has placed the order, if a checkout has. */
+  /**
+   * Like the method above, for a caller that already has the checkout that placed the order.
+   *
+   * @param placing that checkout, or null if the order was placed without a checkout
+   */
   public static BoughtOrder withPayment(
       BoughtOrder bought, @Nullable CheckoutRow placing, Journal.View journal) {
     record Exchanged(BoughtOrder order, CheckoutRow checkout) {}
@@ -81,9 +101,10 @@ public final class Payments {
   }
 
   /**
-   * What is left of an order's payment. Its total is what is left of the order.
+   * Returns the order's payment less its refunds. The total of the result is the amount that can
+   * still be refunded.
    *
-   * @param end the records from this one on do not count
+   * @param end only the refunds in journal records below this number are subtracted
    */
   public static Paid left(BoughtOrder bought, JournalBook journal, long end) {
     Paid left = requireNonNull(bought.paid());
@@ -102,8 +123,9 @@ public final class Payments {
   }
 
   /**
-   * The part of what is {@link #left} that belongs to the valid tickets. It lacks the fees that
-   * refunds of other tickets have kept.
+   * Returns the part of the remaining payment ({@link #left}) that belongs to the valid tickets. If
+   * other tickets were cancelled for less than their value, the money that the seller kept as a fee
+   * is not included.
    */
   public static Paid ofValid(BoughtOrder bought, Paid left, int tickets, long value) {
     long atFirst =
@@ -115,7 +137,11 @@ public final class Payments {
     return left.moneyFirst(value - free, bought.unit()).plus(new Paid(0, 0, free));
   }
 
-  /** The money of the old tickets passes to the new ones, with what has moved as the difference. */
+  /**
+   * Returns the payment of the checkout that an exchange has created. It is the payment of the old
+   * tickets, plus the difference that the buyer paid, or less the difference that the buyer got
+   * back.
+   */
   private static Paid ofExchange(BoughtOrder old, CheckoutRow checkout, JournalBook journal) {
     RefundRow row = requireNonNull(handedIn(checkout, journal).refund());
     Paid credit = credit(row, left(old, journal, checkout.number() - 1));
@@ -125,7 +151,10 @@ public final class Payments {
         : credit.plus(Paid.under(checkout.paidBy(), difference));
   }
 
-  /** What the cancellation of an exchange takes from the payment of its order. */
+  /**
+   * Returns the part of the old order's remaining payment that an exchange credits to the new
+   * tickets.
+   */
   private static Paid credit(RefundRow row, Paid left) {
     Paid parts = requireNonNullElse(row.parts(), left.share(row.cents(), 1));
     return new Paid(parts.shop(), parts.staff(), row.cents() - parts.money());

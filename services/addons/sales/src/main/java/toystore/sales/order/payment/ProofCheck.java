@@ -23,20 +23,25 @@ import toystore.order.log.table.OrderLookup;
 import toystore.protocol.api.Refusal;
 
 /**
- * Checks the proofs of a message before the leader looks at its requests or their keys. Only a
- * restore can give a number to another order, and it restarts this process. So the result holds
- * until the message is executed, and the log needs no proof.
+ * Checks the proofs of orders in a front end's message, before the leader processes the message's
+ * requests or their keys.
+ *
+ * <p>Only a restore can give an order's number to another order, and a restore restarts this
+ * process. So the result of a check stays valid until the requests are executed, and the proofs
+ * need not be written to the order log.
  */
 public record ProofCheck(
     OrderLookup orders, JournalBook journal, OrderProposer proposer, Duration timeout) {
-  /** A write that names an order by its number. */
+  /** A write request that refers to an order by its number, with the id of the request's key. */
   public record Write(long order, UUID keyId) {}
 
   /**
-   * Checks a batch, and decides those of its requests that lack no proof.
+   * Checks the proofs of a batch, and returns one answer for each request. A request that needs a
+   * proof but has none is refused, and {@code service} decides the other requests.
    *
-   * @param write returns null for a request that names no order
-   * @param refusal makes the answer to a request that lacks its proof
+   * @param write returns the order and key of a request, or null if the request refers to no order
+   *     number
+   * @param refusal builds the answer for a request whose proof is missing
    */
   public <R, A> List<A> decide(
       List<R> requests,
@@ -60,7 +65,8 @@ public record ProofCheck(
           refused.put(request, refusal.apply(missing(named)));
         }
       } else if (unused.merge(named.order(), -1, Integer::sum) < 0) {
-        // The batch does not say whose proof it has. After this status, the front end divides it.
+        // The batch has fewer proofs than writes for this order, and does not say which request
+        // sent a proof. The front end reacts to this status by splitting the batch.
         throw new ApiException(409, "writes to one order came with and without its proof");
       }
     }
@@ -74,14 +80,20 @@ public record ProofCheck(
         .toList();
   }
 
-  /** Requires that a write may come without a proof. */
+  /**
+   * Checks a write that came without a proof, and throws an {@link ApiException} if it needs one.
+   */
   public void requireNone(Write write) throws Exception {
     if (needsProof(write)) {
       throw new ApiException(missing(write));
     }
   }
 
-  /** A repetition needs none, because the journal's record of its key says which order it meant. */
+  /**
+   * Returns whether a write needs a proof, because its order number may have belonged to a lost
+   * order. A repeated request needs none, because the journal record with its key already shows
+   * which order it meant.
+   */
   private boolean needsProof(Write write) throws Exception {
     if (write.order() < journal.firstReusedOrder() || journal.byKey(write.keyId()) != null) {
       return false;
@@ -105,15 +117,16 @@ public record ProofCheck(
   }
 
   /**
-   * Requires that each order is the one that its proof means.
+   * Checks that each proof matches the order that currently has its number.
    *
-   * @throws ApiException with status 409 otherwise
+   * @throws ApiException with status 409 if a proof does not match
    */
   public void require(@Nullable List<OrderProof> proofs) throws Exception {
     for (OrderProof proof : requireNonNullElse(proofs, List.<OrderProof>of())) {
       PlacedOrder order = orders.keptOrArchived(proof.order());
       if (order == null) {
-        // A deposed leader lacks the newest orders.
+        // If this replica has lost its leadership without noticing, it may lack the newest orders.
+        // So confirm that it still leads, and look the order up again.
         proposer.awaitEarlierEntries(timeout);
         order = orders.keptOrArchived(proof.order());
       }
@@ -122,10 +135,11 @@ public record ProofCheck(
   }
 
   /**
-   * Whether the codes of an order may be shown to a client. Any replica can tell once it has
-   * applied all committed entries.
+   * Returns whether the ticket codes of an order may be shown to a client. Without a proof, they
+   * are shown only if the order's number cannot have been reused. Any replica can call this once it
+   * has applied all committed log entries.
    *
-   * @throws ApiException with status 409 if the client's proof is that of another order
+   * @throws ApiException with status 409 if the client's proof belongs to another order
    */
   public boolean showsCodes(long order, @Nullable String proof) {
     if (proof == null) {

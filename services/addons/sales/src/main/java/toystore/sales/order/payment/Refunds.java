@@ -6,16 +6,20 @@ import toystore.internal.stored.checkout.CheckoutRequest;
 import toystore.order.journal.JournalBook;
 import toystore.order.journal.JournalWriter;
 
-/** Decides which tickets a cancellation takes, and how much money it gives back. */
+/** Decides which tickets a cancellation cancels, and how much money it refunds. */
 public interface Refunds {
-  /** Adds the cancellation to the journal, or refuses it. Its key is new. */
+  /**
+   * Adds the cancellation to the journal, or refuses it. The caller has checked that the request's
+   * key has not been used yet.
+   */
   CheckoutAnswer decide(
       JournalBook journal, JournalWriter writer, CheckoutRequest.Cancel cancel, BoughtOrder bought);
 
   /**
-   * What a cancellation of named tickets at their value would be. Changes nothing.
+   * Computes the result of cancelling the tickets that the request lists, and of refunding their
+   * value. Changes nothing.
    *
-   * @return {@link CheckoutAnswer.Refunded} without a time, or the refusal
+   * @return a {@link CheckoutAnswer.Refunded} without a time, or the refusal
    */
   CheckoutAnswer atValue(JournalBook journal, CheckoutRequest.Cancel cancel, BoughtOrder bought);
 }

@@ -1,4 +1,7 @@
-/** Who has taken the money of an order, also through exchanges. */
+/**
+ * Works out who took the money for an order, also across exchanges, and checks the proofs of
+ * orders.
+ */
 @NullMarked
 package toystore.sales.order.payment;
 

@@ -12,9 +12,14 @@ import toystore.order.journal.Journal;
 import toystore.replica.RecordTable;
 
 /**
- * The checkouts that {@linkplain WaitingRoom#joinsDraw have joined a draw} without being logged as
- * early. A start cannot see this in the records of those who still wait, because the checkouts that
- * caused it may have left. Only a leader of release 1.1.0 logs such checkouts.
+ * Stores the checkouts that take part in the draw (the random ordering) of a queue although they
+ * arrived after the pool had opened. This happens if a checkout is added behind others that still
+ * await the draw (see {@link WaitingRoom#joinsDraw}). Only a leader of release 1.1.0 writes such
+ * checkouts to the journal.
+ *
+ * <p>A restarting replica needs this table, because it reads only the records of the checkouts that
+ * still wait. The earlier checkouts that made a later one join the draw may have left the queue by
+ * then.
  */
 final class JoinedDraws {
   private record Row(long number) {}
@@ -30,19 +35,29 @@ final class JoinedDraws {
     this.journal = journal;
   }
 
-  /** The written numbers in a range, with both ends. */
+  /**
+   * Returns the numbers of the checkouts in the H2 table from {@code first} to {@code last}, both
+   * inclusive.
+   */
   Set<Long> between(long first, long last) {
     return journal.read(c -> TABLE.select(c, "WHERE number BETWEEN ? AND ?", first, last)).stream()
         .map(Row::number)
         .collect(Collectors.toSet());
   }
 
-  /** Notes that a checkout joins a draw with the next record, or turns out not to have. */
+  /**
+   * Remembers a change of the table until the journal record with the number {@code record} is
+   * written to H2. The checkout is added if {@code joins} is true. Otherwise it is removed, because
+   * that record shows that it has not joined the draw after all.
+   */
   void note(long record, long checkout, boolean joins) {
     unwritten.add(new Change(record, checkout, joins));
   }
 
-  /** Writes the changes up to the last record of a transaction. */
+  /**
+   * Writes the pending changes that belong to the journal records up to and including {@code last},
+   * the last record of this transaction.
+   */
   void write(Connection transaction, long last) throws SQLException {
     for (Change next = unwritten.peek();
         next != null && next.record() <= last;

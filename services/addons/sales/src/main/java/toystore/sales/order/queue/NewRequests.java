@@ -25,59 +25,84 @@ import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Refusal;
 import toystore.sales.order.checkout.CheckoutAttempt;
 
-/** Decides the new requests of a round, one after the other, behind everybody who already waits. */
+/**
+ * Decides the new requests of a <em>round</em>: one pass in which the order leader serves the
+ * pools' queues. It decides them one by one, after the {@link RoundPlanner} has served the
+ * checkouts that were already waiting.
+ */
 public final class NewRequests {
 
-  /** The most waiting checkouts in a store. */
+  /** The maximum number of waiting checkouts in a store. */
   static final int MAX_WAITING = 1_000_000;
 
-  /** The lengths of all queues fit into one message. */
+  /**
+   * The maximum number of non-empty queues. The leader reports the lengths of all queues to the
+   * catalog, and they must fit into one message.
+   */
   static final int MAX_QUEUES = 2_000;
 
   /**
-   * Keeps the different baskets within about 25 MB; see {@link Wish#weight}. A queue never takes
-   * more than it leaves free, so the others still find room.
+   * The memory limit for the distinct baskets of all queues, in the units of {@link Wish#weight}:
+   * about 25 MB. A queue may never use more of it than remains free afterwards, so that the other
+   * queues still find room.
    */
   static final long MAX_WEIGHT = 800_000;
 
-  /** A queue has this much room whatever the others take: 40 different baskets of one line. */
+  /**
+   * The weight that each queue may always use, however much the other queues use. It is enough for
+   * 40 distinct baskets of one line.
+   */
   private static final long OWN_WEIGHT = 200;
 
-  /** With longer baskets, a few hundred entries would use up the room of their queue. */
+  /**
+   * The maximum number of lines in a basket that waits. With longer baskets, a few hundred
+   * checkouts would use up the memory limit of their queue.
+   */
   static final int MAX_LINES = 250;
 
   static final Verdict CONTENDED =
       new Refuse(new CheckoutAnswer.Undecided("purchases in progress hold the last units"));
 
-  /** What becomes of a request. */
+  /** The decision about one new request. */
   public sealed interface Verdict {}
 
-  /** It gets its units. It has an entry if it was willing to wait. */
+  /**
+   * The request gets its units at once. {@code entry} is null unless the request was willing to
+   * wait.
+   */
   public record Serve(@Nullable QueueEntry entry) implements Verdict {}
 
-  /** It waits. The prices of its lines are in cents. */
+  /**
+   * The request joins a queue. {@code prices} has the unit price of each of its lines, in cents.
+   */
   public record Wait(QueueEntry entry, List<Long> prices) implements Verdict {}
 
-  /** It gets nothing. */
+  /** The request gets no units, and does not join a queue. */
   public record Refuse(CheckoutAnswer why) implements Verdict {}
 
   private final RoundPlanner plan;
   private final PlannedStock stock;
   private final WaitingRoom room;
 
-  /** The queues that a request of this round has entered, and the weight that it has added. */
+  /**
+   * The pools whose queues a request has joined in this round, each with the total {@link
+   * Wish#weight} that this round has added to its queue.
+   */
   private final Map<String, Integer> entered = new HashMap<>();
 
   private final Set<String> behindOpenHolds = new HashSet<>();
 
-  /** A refusal can name every pool of its basket, and all answers must fit into one message. */
+  /**
+   * Limits the total size of the pools of this round's baskets. A refusal can list every pool of
+   * its basket, and all answers must fit into one message.
+   */
   private final ByteBudget poolBytes = new ByteBudget();
 
   private long length;
   private long weight;
   private int queues;
 
-  /** Continues a plan whose turns are given. */
+  /** Continues a plan in which the turns of the waiting checkouts are already decided. */
   public NewRequests(RoundPlanner plan) {
     this.plan = plan;
     this.stock = plan.stock();
@@ -116,7 +141,8 @@ public final class NewRequests {
                     || plan.remaining(pool) > 0
                     || plan.obstacle(pool) != null)
             .toList();
-    // The pace holds a request back only behind a checkout that can be filled.
+    // The pool's pace (its limit of turns per minute) blocks a request that does not wait only if a
+    // waiting checkout could use the free units.
     for (Article pool : busy) {
       if (!stock.mayFit(demand)
           || (hasObstacle(pool) && !plan.isDue(pool))
@@ -139,9 +165,12 @@ public final class NewRequests {
   }
 
   /**
-   * The queues that come before a request: those of its products. An exchange can keep its units of
-   * a queue's own pool, and still take a place of another evening. So it is spared a queue only for
-   * a product that needs no further unit of any pool, and has enough for those who wait.
+   * Returns the pools whose queues have priority over this request. These are normally all queues
+   * of the pools that its products use.
+   *
+   * <p>An exchange can reuse its old units of the pool that has the queue, and still take a seat of
+   * another evening. So it may skip a product's queue only if the product needs no additional unit
+   * of any pool, and enough of the product remains for the waiting checkouts.
    */
   private Set<Article> queuesAhead(Demand demand) {
     Set<String> further =
@@ -225,7 +254,10 @@ public final class NewRequests {
             .toList());
   }
 
-  /** Whether a basket that is not open will be when the pool of its queue opens. */
+  /**
+   * Returns whether a basket that is not on sale yet goes on sale at the time when the pool with
+   * the queue opens.
+   */
   private static boolean opensWith(Article pool, CheckoutAnswer.Barred time) {
     return time.reason() == Refusal.Reason.NOT_OPEN
         && !pool.saleSetup().opened()

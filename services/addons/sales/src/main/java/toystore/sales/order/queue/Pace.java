@@ -6,31 +6,37 @@ import toystore.internal.stored.catalog.Article;
 import toystore.order.journal.JournalBook;
 
 /**
- * Spreads the turns of queues evenly over each minute. A new leader continues from the last turn in
- * the journal.
+ * Enforces the <em>pace</em> of each pool, its limit of turns per minute, by spreading the turns of
+ * its queue evenly over the minute. A new leader continues from the last turn in the journal.
  */
 public final class Pace {
 
   /**
-   * The leader looks ten times a second, so a turn may come this late without delaying the next.
+   * How late a turn may be without delaying the following turn. Turns are often a little late,
+   * because the leader checks the queues only ten times a second.
    */
   private static final double SLACK_MS = 250;
 
   private final JournalBook journal;
 
-  /** When the last turn of each queue was due, as a time of the log. */
+  /**
+   * The time at which the last turn of each pool's queue was due, by the clock of the order log.
+   */
   private final Map<String, Double> lastMs = new HashMap<>();
 
   public Pace(JournalBook journal) {
     this.journal = journal;
   }
 
-  /** With the slack in it, no minute has more turns than the pace. */
+  /**
+   * Returns the time between two turns. The slack is added to the minute, so that even with late
+   * turns no minute has more turns than the pace allows.
+   */
   private static double intervalMs(Article pool) {
     return (60_000 + SLACK_MS) / pool.saleSetup().pace();
   }
 
-  /** The time of the log from which the next turn may come. */
+  /** Returns the earliest time for the pool's next turn, by the clock of the order log. */
   double dueMs(Article pool, long nowMs) {
     if (pool.saleSetup().pace() == 0) {
       return 0;
@@ -42,14 +48,15 @@ public final class Pace {
   }
 
   /**
-   * Forgets a turn that seems to lie in the future. After a restore, the time of the log begins
-   * again at the wall clock. It also goes back for a leader whose last plan was never logged.
+   * Returns the time of a turn, or 0 if that time seems to be in the future. This happens when the
+   * order log's clock goes back. After a restore, that clock restarts from the wall clock. It can
+   * also go back for a leader whose last planned turns were never committed.
    */
   private static double past(double turnMs, long nowMs) {
     return turnMs > nowMs ? 0 : turnMs;
   }
 
-  /** Counts a turn that is due. */
+  /** Records that the pool's queue has given a turn. The turn must be due. */
   void take(Article pool, long nowMs) {
     if (pool.saleSetup().pace() > 0) {
       double dueMs = dueMs(pool, nowMs);

@@ -23,8 +23,9 @@ import toystore.sales.order.checkout.CheckoutAttempt;
 import toystore.sales.order.checkout.CheckoutRules;
 
 /**
- * Carries out a plan: one call to the catalog for all holds, and then one entry of the log, unless
- * nothing changes.
+ * Executes one <em>round</em>, a pass over the pools' queues that a {@link RoundPlanner} has
+ * planned. It requests all holds from the catalog in one call, and then proposes one entry to the
+ * order log, unless nothing changes.
  */
 final class PlannedRound {
 
@@ -36,7 +37,10 @@ final class PlannedRound {
   private final OrderProposer proposer;
   private final Map<CheckoutAttempt, NewRequests.Verdict> verdicts = new LinkedHashMap<>();
 
-  /** Decides the new requests behind the turns of a plan. */
+  /**
+   * Decides the new requests in {@code attempts}. They come after the turns that the plan has given
+   * to waiting checkouts.
+   */
   PlannedRound(
       RoundPlanner plan,
       List<CheckoutAttempt> attempts,
@@ -49,15 +53,19 @@ final class PlannedRound {
     attempts.forEach(attempt -> verdicts.put(attempt, newRequests.decide(attempt)));
   }
 
-  /** Whether a request waits for open holds. */
+  /**
+   * Returns whether a turn or a new request cannot be decided until the catalog's open holds are
+   * used or released.
+   */
   boolean isContended() {
     return plan.isContended() || verdicts.containsValue(NewRequests.CONTENDED);
   }
 
   /**
-   * Answers all requests. The caller releases their unused holds.
+   * Executes the round, and stores an answer in each attempt. The caller must release the attempts'
+   * unused holds.
    *
-   * @param term the term in which this replica led before the plan was made
+   * @param term the term in which this replica was the leader before the plan was made
    * @return whether everything went as planned
    */
   boolean run(long term, Deadline deadline) throws Exception {
@@ -66,7 +74,8 @@ final class PlannedRound {
     }
     List<CheckoutStep.@Nullable Held> holds = hold(deadline);
     Iterator<CheckoutStep.@Nullable Held> nextHold = holds.iterator();
-    // Each step counts on all before it, so the entry ends before the first one without a hold.
+    // Each step was planned on the assumption that all earlier steps succeed. So the log entry
+    // includes only the steps before the first one whose hold was denied.
     boolean complete = true;
     List<QueueRound.Step> steps = new ArrayList<>();
     for (CheckoutRow checkout : plan.turns()) {
@@ -94,7 +103,8 @@ final class PlannedRound {
         logged.add(attempt);
       }
     }
-    // An end may count on a turn in another queue, which has used up a limit.
+    // Expire no waiting checkout if a step is missing. A checkout may be planned to expire only
+    // because a turn in another queue uses up its customer's limit.
     List<Long> ends = complete ? plan.ends() : List.of();
     QueueRound.Outcome outcome =
         ends.isEmpty() && steps.isEmpty()
@@ -116,26 +126,37 @@ final class PlannedRound {
     if (complete && outcome.asPlanned()) {
       return true;
     }
-    // A refusal may have counted on a step that has failed.
+    // A refusal may have assumed the success of a step that has failed. So leave the requests that
+    // were not in the log entry undecided.
     verdicts.keySet().stream()
         .filter(attempt -> !logged.contains(attempt))
         .forEach(attempt -> attempt.answer(REPLAN));
     return false;
   }
 
-  /** A product can get other pools between the plan and the hold, and with them another queue. */
+  /**
+   * Returns whether the catalog has held the same units of pools that the plan expected. The seller
+   * can change a product's pools between the plan and the hold, and the new pools may have a
+   * different queue.
+   */
   private boolean hasPlannedPools(CheckoutAttempt attempt, CheckoutStep.Held held) {
     Demand planned = requireNonNull(attempt.wanted()).demand(plan.stock()::row);
     return planned.shares().equals(requireNonNullElse(held.shares(), List.of()));
   }
 
-  /** The outcome that an entry without steps would have. */
+  /**
+   * Returns the outcome of a round that changes nothing, without proposing a log entry. It confirms
+   * that this replica still leads, and checks that the queues have not changed since the plan.
+   */
   private QueueRound.Outcome confirm(long term, Deadline deadline) throws Exception {
     proposer.confirmReads(term, deadline.timeLimit());
     return new QueueRound.Outcome(plan.isCurrent(), List.of());
   }
 
-  /** The holds of the turns and then of the served requests, with null for each denied one. */
+  /**
+   * Requests the holds from the catalog. Returns those of the turns, followed by those of the new
+   * requests that get units. A denied hold is null in the list.
+   */
   private List<CheckoutStep.@Nullable Held> hold(Deadline deadline) throws Exception {
     List<BasketHold> wanted = new ArrayList<>();
     for (CheckoutRow checkout : plan.turns()) {
@@ -167,7 +188,10 @@ final class PlannedRound {
     return holds;
   }
 
-  /** The step of a request, or null if the log need not decide it. */
+  /**
+   * Returns the step that a new request adds to the log entry, or null if the request is refused
+   * without one.
+   */
   private static QueueRound.@Nullable Step step(
       CheckoutAttempt attempt, NewRequests.Verdict verdict) {
     return switch (verdict) {

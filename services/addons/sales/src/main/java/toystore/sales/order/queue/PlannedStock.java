@@ -16,7 +16,11 @@ import toystore.protocol.api.Refusal;
 import toystore.sales.order.checkout.CheckoutBook;
 import toystore.sales.order.checkout.CustomerUnits;
 
-/** The stock and the customers' units as they will be after the part of a round that is planned. */
+/**
+ * The stock, and the units that each customer has, while a {@link RoundPlanner} plans a round (one
+ * pass over the pools' queues). It shows them as they will be after the steps that are planned so
+ * far.
+ */
 final class PlannedStock {
 
   private record Customer(ToLongFunction<String> logged, Map<String, Long> planned) {}
@@ -26,7 +30,10 @@ final class PlannedStock {
   private final Map<String, Long> taken = new HashMap<>();
   private final Map<String, Customer> customers = new HashMap<>();
 
-  /** By how much the round changes the units of each product for which checkouts wait. */
+  /**
+   * For each product, how much the planned steps change the total quantity that waiting checkouts
+   * want.
+   */
   private final Map<String, Long> awaited = new HashMap<>();
 
   PlannedStock(CheckoutBook book, Function<String, @Nullable Article> rows) {
@@ -50,19 +57,20 @@ final class PlannedStock {
     return demand.beyond(this::free);
   }
 
-  /** The units that would be free if all open holds were released. */
+  /** Returns the units that would be free if all open holds were released. */
   long atBest(Article article) {
     return free(article) + article.held();
   }
 
-  /** Whether a basket would fit if all open holds were released. */
+  /** Returns whether the stock would be enough for a basket if all open holds were released. */
   boolean mayFit(Demand demand) {
     return demand.beyond(this::atBest).isEmpty();
   }
 
   /**
-   * Whether a need leaves less of a product's own stock than a queue wants of it. The queue can use
-   * no more than the product's pools allow.
+   * Returns whether taking the units of {@code need} would leave too little of a product's own
+   * stock for the checkouts in a queue. The queue's demand counts only up to the quantity that the
+   * product's pools could still supply.
    */
   boolean leavesTooFew(Demand.Need need, PoolQueue queue) {
     Article product = need.article();
@@ -93,7 +101,10 @@ final class PlannedStock {
     }
   }
 
-  /** Notes that a customer gets a place for a basket, or with -1 gives one up. */
+  /**
+   * Records that a customer's basket joins the pool's queue ({@code change} is 1) or leaves it
+   * ({@code change} is -1).
+   */
   void addPlace(String customer, String pool, List<Basket.Line> basket, long places) {
     basket.forEach(line -> awaited.merge(line.name(), places * line.quantity(), Long::sum));
     customer(customer).planned().merge(CustomerUnits.placeIn(pool), places, Long::sum);

@@ -22,12 +22,18 @@ import toystore.protocol.api.Basket;
 import toystore.protocol.api.Draw;
 
 /**
- * The checkouts that wait for one pool. A million of them must fit into a small heap, so each has
- * only a <em>slot</em> in arrays of numbers. Slots are in the order of entry. A draw reorders the
- * places within a range of slots; the first reader sorts it, so that the log does not wait.
+ * The checkouts that wait for one pool. A million of them must fit into a small heap, so a checkout
+ * is not an object, but only a <em>slot</em>: an index into several arrays.
  *
- * <p>A waiting checkout takes about 25 bytes, and 20 more until its draw. The different baskets of
- * all queues take up to about 25 MB. The limits of the queues keep both within the smallest heap.
+ * <p>Slots are assigned in the order of arrival. The <em>position</em> of a checkout is its rank in
+ * the order of service. Checkouts that arrive before the pool opens are <em>early</em>, and get
+ * their positions from a <em>draw</em> at the opening, which shuffles their range of slots. The
+ * first reader that needs these positions does the sorting, so that the thread that applies the
+ * order log does not wait for it.
+ *
+ * <p>A waiting checkout takes about 25 bytes, and 20 more until its draw. The distinct baskets of
+ * all queues take up to about 25 MB. The limits in {@link NewRequests} keep both within the
+ * smallest heap.
  */
 final class PoolQueue {
 
@@ -37,8 +43,11 @@ final class PoolQueue {
   /** A waiting checkout. */
   record Waiter(long number, Wish wish) {}
 
-  /** A draw of the slots from one on, with both halves of each id. */
-  @SuppressWarnings("ArrayRecordComponent") // never compared
+  /**
+   * A draw that has not been sorted yet. It covers {@code count} slots, beginning at {@code from}.
+   * {@code ids} has the checkout id of each of these slots as two longs.
+   */
+  @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
   private record Unsorted(Draw draw, int from, int count, long[] ids) {}
 
   private final Map<List<Basket.Line>, Wish> wishes = new HashMap<>();
@@ -47,19 +56,19 @@ final class PoolQueue {
 
   private long[] numbers = new long[MIN_SLOTS];
 
-  /** Null in the slot of a checkout that waits no more. */
+  /** The basket of each slot, or null if the slot's checkout has left the queue. */
   private @Nullable Wish[] wanted = new Wish[MIN_SLOTS];
 
   private int[] slotAt = new int[MIN_SLOTS];
   private int[] placeOf = new int[MIN_SLOTS];
 
-  /** The number of waiting checkouts in each block of places. */
+  /** The number of waiting checkouts in each block of {@code BLOCK} consecutive positions. */
   private int[] inBlock = new int[1];
 
-  /** The slots from this one on await a draw. */
+  /** The first slot that awaits a draw. All earlier slots have a position, and no later one has. */
   private int placed;
 
-  /** The ids of those slots. */
+  /** The checkout ids of the slots that await a draw, as two longs for each slot. */
   private long[] ids = new long[0];
 
   private int slots;
@@ -68,9 +77,10 @@ final class PoolQueue {
   private long weight;
 
   /**
-   * Adds a checkout whose number is higher than all before.
+   * Adds a checkout. Its number must be higher than that of every checkout added before.
    *
-   * @param awaitsDraw must be true while any other checkout awaits one
+   * @param awaitsDraw whether a later draw decides the checkout's position. It must be true while
+   *     any other checkout awaits a draw
    */
   synchronized void add(CheckoutRow checkout, boolean awaitsDraw) {
     if (slots == numbers.length) {
@@ -109,7 +119,7 @@ final class PoolQueue {
     inBlock = Arrays.copyOf(inBlock, capacity / BLOCK + 1);
   }
 
-  /** Removes a checkout that waits here. */
+  /** Removes a checkout, which must be waiting in this queue. */
   synchronized void remove(long number) {
     int slot = Arrays.binarySearch(numbers, 0, slots, number);
     Wish wish = requireNonNull(wanted[slot]);
@@ -127,7 +137,8 @@ final class PoolQueue {
   }
 
   /**
-   * Drops the empty slots. The arrays are new, because a {@link #inOrder} may read the old ones.
+   * Drops the empty slots. It allocates new arrays, because an iterator from {@link #inOrder} may
+   * still be reading the old ones.
    */
   private void compact() {
     int[] kept = IntStream.range(0, slots).filter(slot -> wanted[slot] != null).toArray();
@@ -158,9 +169,10 @@ final class PoolQueue {
   }
 
   /**
-   * Gives those who await a draw their places in the order of entry, except the last ones.
+   * Gives the checkouts that await a draw their positions without a draw, in the order of arrival.
+   * The newest {@code last} of them keep waiting for the draw.
    *
-   * @return the numbers of the checkouts that have got a place
+   * @return the numbers of the checkouts that got a position
    */
   synchronized List<Long> placeAllBut(int last) {
     if (early <= last) {
@@ -178,7 +190,10 @@ final class PoolQueue {
     return Collections.unmodifiableList(given);
   }
 
-  /** Gives the early checkouts their places. */
+  /**
+   * Applies a draw to all checkouts that await one. Their positions are computed later, by {@link
+   * #sort}.
+   */
   synchronized void draw(Draw draw) {
     if (early > 0) {
       unsorted.add(new Unsorted(draw, placed, slots - placed, ids));
@@ -188,7 +203,10 @@ final class PoolQueue {
     early = 0;
   }
 
-  /** Sorts the draws that nobody has sorted yet, without the lock that the log needs. */
+  /**
+   * Computes the positions for all draws that are not sorted yet. The sorting runs without this
+   * queue's monitor, which the thread that applies the order log needs.
+   */
   void sort() {
     synchronized (sorting) {
       for (Unsorted next = nextUnsorted(); next != null; next = nextUnsorted()) {
@@ -202,7 +220,10 @@ final class PoolQueue {
     }
   }
 
-  /** The number of lots that {@link #sort} would compute. */
+  /**
+   * Returns the number of slots that {@link #sort} would have to sort. Each needs a <em>lot</em>,
+   * the hash that is its sort key.
+   */
   synchronized int unsortedLots() {
     return unsorted.stream().mapToInt(Unsorted::count).sum();
   }
@@ -224,7 +245,10 @@ final class PoolQueue {
     }
   }
 
-  /** The number of checkouts before this one; null before its draw, and 0 if it waits no more. */
+  /**
+   * Returns the number of waiting checkouts ahead of the checkout with this number. Returns null if
+   * it still awaits its draw, and 0 if it has left the queue.
+   */
   @Nullable Long ahead(long number) {
     while (true) {
       synchronized (this) {
@@ -256,10 +280,11 @@ final class PoolQueue {
   }
 
   /**
-   * The checkouts with a place, in their order, read while the log goes on. Some may have left
-   * since.
+   * Returns the checkouts that have a position, in the order of their positions. The queue can
+   * change during the iteration, so a returned checkout may already have left it.
    *
-   * @param included is asked when the reader comes to a checkout
+   * @param included filters the checkouts by their basket. It is evaluated lazily, when the
+   *     iterator reaches a checkout
    */
   Iterator<Waiter> inOrder(Predicate<Wish> included) {
     while (true) {
@@ -272,7 +297,10 @@ final class PoolQueue {
     }
   }
 
-  /** Like {@link #inOrder}, for all checkouts after a number, in the order of entry. */
+  /**
+   * Like {@link #inOrder}, but returns the checkouts with a number above {@code after} in the order
+   * of arrival, including those that await a draw.
+   */
   synchronized Stream<Waiter> entered(long after, Predicate<Wish> included) {
     int found = Arrays.binarySearch(numbers, 0, slots, after);
     return waiters(IntStream.range(found < 0 ? -found - 1 : found + 1, slots), included);
@@ -294,12 +322,12 @@ final class PoolQueue {
     return List.copyOf(wishes.values());
   }
 
-  /** Resets each {@link Wish#endsBelow}. */
+  /** Resets {@link Wish#endsBelow} of every basket, so that no checkout is marked to expire. */
   synchronized void forgetEnds() {
     wishes.values().forEach(wish -> wish.endsBelow = 0);
   }
 
-  /** The units of a product for which checkouts wait. */
+  /** Returns the total quantity of a product that the waiting checkouts want. */
   synchronized long awaited(String product) {
     long units = 0;
     for (Wish wish : wishes.values()) {
@@ -318,12 +346,12 @@ final class PoolQueue {
     return length;
   }
 
-  /** The number of checkouts that await a draw. */
+  /** Returns the number of checkouts that await a draw. */
   synchronized int early() {
     return early;
   }
 
-  /** The sum of {@link Wish#weight}. */
+  /** Returns the sum of {@link Wish#weight} over the distinct baskets in this queue. */
   synchronized long weight() {
     return weight;
   }

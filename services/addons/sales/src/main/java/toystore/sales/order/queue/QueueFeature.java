@@ -28,7 +28,10 @@ import toystore.sales.order.checkout.CheckoutBook;
 import toystore.sales.order.checkout.CheckoutFeature;
 import toystore.sales.order.checkout.CheckoutIndex;
 
-/** The queues in one replica of the order log. H2 has only the numbers of the waiting checkouts. */
+/**
+ * Maintains the pools' queues in one order replica. The queues are kept in memory. H2 stores only
+ * the numbers of the waiting checkouts, from which a restart rebuilds the queues.
+ */
 public final class QueueFeature implements OrderFeature {
 
   private static final int READ_AT_ONCE = 32;
@@ -42,7 +45,7 @@ public final class QueueFeature implements OrderFeature {
   private final CheckoutBook book;
   private final JoinedDraws joined;
 
-  /** Rebuilds the queues as they were after the last record in the file. */
+  /** Rebuilds the queues as they were after the last journal record in the H2 file. */
   public QueueFeature(Journal journal, CheckoutFeature checkouts) {
     this.book = checkouts.bookForLog();
     Journal.View view = journal.forLog();
@@ -50,7 +53,10 @@ public final class QueueFeature implements OrderFeature {
     readWaiting(view);
   }
 
-  /** Reads only the records of the waiting checkouts, and of the draws between them. */
+  /**
+   * Replays only the records of the checkouts that still wait, and of the draws since the first of
+   * them. A draw is the random ordering of a queue when its pool opens.
+   */
   private void readWaiting(Journal.View view) {
     List<JournalRecord> waiting = view.read(c -> after(c, -1));
     Deque<Long> draws =
@@ -114,7 +120,10 @@ public final class QueueFeature implements OrderFeature {
     room.add(record);
   }
 
-  /** A queue keeps the slots of those who have left until its draws are sorted. */
+  /**
+   * Sorts the pending draws after each page of a replay of the journal. This saves memory: a queue
+   * cannot free the slots of checkouts that have left it while it has an unsorted draw.
+   */
   @Override
   public void afterReplayedPage() {
     room.sort();

@@ -26,9 +26,10 @@ import toystore.sales.order.checkout.CheckoutBook;
 import toystore.sales.order.checkout.CheckoutRules;
 
 /**
- * Decides one round in the order log (docs/internals/design/pools.md). The leader has chosen who is
- * next; these rules make sure that nothing on which it counted has changed. They use neither
- * storage nor network.
+ * Applies the log entry of one <em>round</em>: a pass in which the order leader has served the
+ * pools' queues (docs/internals/design/pools.md). The leader has already chosen whose turn it is.
+ * These rules check that the assumptions of its plan still hold, and write the journal records.
+ * They access neither storage nor network directly.
  */
 public final class QueueRules {
 
@@ -47,12 +48,15 @@ public final class QueueRules {
     this.sales = new CheckoutRules(book, writer);
   }
 
-  /** The key of a checkout's turn, through which a doubtful hold is found. */
+  /**
+   * Returns the key of the journal record that gives a checkout its turn. If the catalog later asks
+   * whether the turn's hold was used, the order log finds the record by this key.
+   */
   public static UUID turnKey(UUID checkout) {
     return CheckoutIds.of("turn", checkout.toString());
   }
 
-  /** The checkout with this number, or null if it waits no more. */
+  /** Returns the checkout with this number, or null if it has left its queue. */
   static @Nullable CheckoutRow waiting(CheckoutBook book, long number) {
     return requireNonNull(book.lastChange(number)).entry() instanceof CheckoutEntry.Waiting first
         ? first.checkout()
@@ -81,7 +85,8 @@ public final class QueueRules {
               ? turn.held()
               : step instanceof QueueRound.Pass pass ? pass.step().held() : null;
       if (held != null && CheckoutRules.releases(held, answer)) {
-        // A checkout that the leader has passed over may fit now.
+        // This step has not used its units, so a checkout that the leader skipped for lack of stock
+        // may fit after all. Stop here, and let the leader plan again.
         return new QueueRound.Outcome(false, answers);
       }
     }
@@ -89,7 +94,10 @@ public final class QueueRules {
     return new QueueRound.Outcome(true, answers);
   }
 
-  /** Ends the first of these waiting checkouts, within one {@link ByteBudget}, for a restore. */
+  /**
+   * Expires waiting checkouts during a restore. It takes as many from the start of the list as fit
+   * into one {@link ByteBudget}.
+   */
   void abandon(List<Long> numbers) {
     ByteBudget budget = new ByteBudget();
     numbers.stream()

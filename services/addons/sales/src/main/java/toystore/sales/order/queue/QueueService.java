@@ -33,29 +33,41 @@ import toystore.sales.order.checkout.CheckoutFeature;
 import toystore.sales.order.checkout.Queues;
 
 /**
- * Serves the queues while this replica leads (docs/internals/design/pools.md). One round runs at a
- * time, for new requests or because the stock has changed.
+ * Serves the pools' queues while this replica leads (docs/internals/design/pools.md). It works in
+ * <em>rounds</em>, one at a time. A round gives turns to waiting checkouts, and then decides the
+ * new requests. It runs when new requests arrive, or when the stock has changed. A round that only
+ * refuses requests needs no log entry.
  *
- * <p>A change that is logged during a round counts as later than the round. So the feed can show an
- * expiry just before a turn that was planned without its units. A round that only refuses needs no
- * entry.
+ * <p>A round ignores the changes that are committed while it runs, as if they came after it. So the
+ * feed can show an expired reservation just before a turn that was planned without the returned
+ * units.
  */
 public final class QueueService implements Queues {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  /** The shortest time between two questions to the catalog while nobody waits. */
+  /** The minimum time between two polls of the catalog while all queues are empty. */
   private static final long IDLE_POLL_MS = 500;
 
-  /** How long the first admission of a leadership waits for the catalog. */
+  /**
+   * How long a new leader's first admission of a ticket waits for the catalog to say which pools
+   * have doors.
+   */
   private static final Duration DOOR_PATIENCE = Duration.ofSeconds(1);
 
   private static final int SEED_BYTES = 32;
 
-  /** A round sorts no larger draw, because the other requests of its batch would wait for it. */
+  /**
+   * The maximum number of checkouts that a round sorts for a draw (the random ordering of a queue
+   * when its pool opens). A larger draw is sorted in the background, because it would delay the
+   * other requests of the round's batch.
+   */
   static final int MAX_SORTED_IN_ROUND = 5_000;
 
-  /** A follower leaves the processor to the leader at an opening, in case they share one. */
+  /**
+   * How long a follower waits before it sorts a new draw. The follower may share a processor with
+   * the leader, which needs it most when a pool has just opened.
+   */
   private static final Duration FOLLOWER_SORTS_AFTER = Duration.ofSeconds(10);
 
   private static final CheckoutAnswer SORTING =
@@ -70,14 +82,21 @@ public final class QueueService implements Queues {
   private final SecureRandom random = new SecureRandom();
   private final ReentrantLock lock = new ReentrantLock(true);
 
-  /** The values of {@link SharedRows#changes} and of the revision on which the last plan rested. */
+  /**
+   * The value of {@link SharedRows#changes} when the last successful round was planned. {@code
+   * plannedRevision} is the revision of the queues at that time. If either has changed, a poll
+   * starts a new round.
+   */
   private long plannedChanges = -1;
 
   private long plannedRevision = -1;
   private double againAtMs;
   private boolean contended;
 
-  /** Whether this replica has seen things as the leader that another one may have outdated. */
+  /**
+   * Whether this replica has cached state from a time as the leader. It drops that state when it is
+   * a follower, because another leader can make it stale.
+   */
   private boolean led;
 
   private volatile long askedDoorsInTerm = -1;
@@ -130,8 +149,9 @@ public final class QueueService implements Queues {
   }
 
   /**
-   * Tells whom each pool admits. A new leader first asks the catalog, and its polls then keep the
-   * answer current.
+   * Returns a function that gives the {@link Door} of each pool, which says which tickets the pool
+   * admits. The first call in a term refreshes the pools from the catalog, and the regular polls
+   * keep them current afterwards.
    */
   public Function<String, Door> doors() throws InterruptedException {
     long term = proposer.term();
@@ -145,7 +165,7 @@ public final class QueueService implements Queues {
           lock.unlock();
         }
       } catch (IOException | TimeoutException | ApiException _) {
-        // The door works without the catalog.
+        // Admissions must work while the catalog is down, so continue with the last known doors.
       }
       askedDoorsInTerm = term;
     }
@@ -161,9 +181,10 @@ public final class QueueService implements Queues {
   }
 
   /**
-   * Whether the old tickets of an exchange have units of a pool besides those of their product. The
-   * rows may be too old to know that pool's queue, and the catalog reports a queue only if it must
-   * hold units of its pool.
+   * Returns whether the request is an exchange whose old tickets have units of any pool. Such an
+   * exchange is always decided in a round. The leader's copy of the rows may be too stale to show
+   * that the pool has a queue. The catalog would not report the queue either, because it does so
+   * only if it must hold additional units of that pool.
    */
   private static boolean bringsPlaces(BasketHold wanted) {
     return wanted.brought() != null && wanted.brought().size() > 1;
@@ -192,7 +213,8 @@ public final class QueueService implements Queues {
   }
 
   /**
-   * Asks the catalog for changes, which neither log records, and runs a round only if one may help.
+   * Asks the catalog for changes, and runs a round only if the round may have something to do. The
+   * question itself adds no entry to either Raft log.
    *
    * @return whether another round should follow at once
    */
@@ -258,7 +280,10 @@ public final class QueueService implements Queues {
     againAtMs = plan.againAtMs() <= nowMs ? 0 : plan.againAtMs();
   }
 
-  /** Leaves a large draw to the next {@link #poll}, and the requests to the front ends' retries. */
+  /**
+   * Returns whether a draw is too large to sort in this round. If so, the requests stay undecided,
+   * and the front ends retry them. The next {@link #poll} sorts the draw.
+   */
   private boolean awaitsSorting(List<CheckoutAttempt> attempts) {
     if (room.unsortedLots() <= MAX_SORTED_IN_ROUND) {
       return false;
@@ -268,7 +293,10 @@ public final class QueueService implements Queues {
     return true;
   }
 
-  /** The shared rows, and the other products of these requests, in one state of the catalog. */
+  /**
+   * Returns a lookup of the catalog's rows by name, all from one current state of the catalog. It
+   * covers the pools, their products, and the other products of these requests.
+   */
   private Function<String, @Nullable Article> current(
       List<CheckoutAttempt> attempts, Deadline deadline) throws IOException {
     List<String> names =
@@ -280,7 +308,10 @@ public final class QueueService implements Queues {
     return rows.refresh(true, names, contended, null, deadline);
   }
 
-  /** The seeds are in the log before any turn is planned, so no failure can change a draw. */
+  /**
+   * Commits a draw for each pool with a queue that has opened. The random seeds are in the order
+   * log before any turn is planned, so no failure can change the order of a draw.
+   */
   private void draw(Function<String, @Nullable Article> stock, Deadline deadline) throws Exception {
     while (true) {
       RoundPlanner plan =

@@ -27,26 +27,38 @@ import toystore.protocol.api.Refusal;
 import toystore.sales.order.checkout.CheckoutBook;
 
 /**
- * Plans who leaves the queues in one round, and whose turn it is, from one state of the catalog
- * (docs/internals/design/pools.md). {@link NewRequests} then decides the new requests. Neither uses
- * storage or network.
+ * Plans one <em>round</em>, a pass in which the order leader serves the pools' queues
+ * (docs/internals/design/pools.md). From one state of the catalog, it decides which waiting
+ * checkouts expire, and which get their turn. {@link NewRequests} then decides the new requests.
+ * Neither class accesses storage or network directly.
  *
- * <p>If a close ends a long queue and is then undone, the leader still ends the rest. It does not
- * log this intention, so after a failover in those seconds the rest keeps waiting.
+ * <p>When a sale closes, its waiting checkouts expire, which takes several rounds for a long queue.
+ * If the seller reopens the sale meanwhile, the leader still expires the rest of them. It keeps
+ * this intention only in memory, so after a failover in those seconds, the remaining checkouts keep
+ * waiting.
  */
 public final class RoundPlanner {
 
   /**
-   * Purchases wait while an entry is applied, so a round has no more turns than this. As many
-   * checkouts can end besides, so that a sale which has closed stops no other.
+   * The maximum number of turns in a round. It is limited because purchases wait while the round's
+   * log entry is applied. The same number of checkouts can expire in addition, so that emptying the
+   * queue of a closed sale does not hold up the turns of other sales.
    */
   private static final int MAX_CHANGES = 256;
 
-  /** Why a checkout that entered now could not have its turn, even if it fits. */
+  /**
+   * The reason why a new checkout cannot get its turn in this round, even if there is enough stock
+   * for it.
+   */
   enum Obstacle {
-    /** One that waits fits too, but the round or the pace has no room for it. */
+    /**
+     * A waiting checkout could be served too, but the round is full, or the pool's pace (its limit
+     * of turns per minute) allows no turn yet.
+     */
     OTHERS_FIRST,
-    /** Open holds decide whether one that waits fits. */
+    /**
+     * Whether there is enough stock for a waiting checkout depends on the outcome of open holds.
+     */
     OPEN_HOLDS
   }
 
@@ -68,9 +80,11 @@ public final class RoundPlanner {
   /**
    * Begins a plan.
    *
-   * @param rows a linearizable state of the shared rows, and of all products in new requests
-   * @param setup the {@link SharedRows#setup} of that state
-   * @param nowMs the time of the log
+   * @param rows the result of a linearizable read of the catalog: the pools, their products, and
+   *     all products of the new requests
+   * @param setup the value of {@link SharedRows#setup} for those rows, which changes whenever a
+   *     sale setup changes
+   * @param nowMs the current time by the clock of the order log
    */
   public RoundPlanner(
       WaitingRoom room,
@@ -88,22 +102,28 @@ public final class RoundPlanner {
     this.revision = book.journal().value(WaitingRoom.REVISION);
   }
 
-  /** See {@link QueueRound#revision}. */
+  /**
+   * Returns the version of the queues on which this plan is based. See {@link QueueRound#revision}.
+   */
   public long revision() {
     return revision;
   }
 
-  /** Whether the queues are still those on which this plan was made. */
+  /** Returns whether the revision of the queues is still the one on which this plan is based. */
   boolean isCurrent() {
     return revision == book.journal().value(WaitingRoom.REVISION);
   }
 
   /**
-   * The draws that must be logged before anything else is planned. A catalog with older files
-   * repeats openings that the journal has counted. Such an opening has a draw only if somebody has
-   * entered for it, and those who have a place keep it.
+   * Returns the draws that must be committed before anything else is planned. A draw puts the
+   * checkouts that arrived before a pool's opening into a random order.
    *
-   * @param pools the pools that may have opened, besides those in which somebody waits
+   * <p>A catalog that was rolled back repeats openings whose draws are already in the journal. A
+   * repeated opening gets another draw only if new checkouts await one, and the checkouts that
+   * already have a position keep it.
+   *
+   * @param pools the pools that may have opened. The pools with waiting checkouts are checked in
+   *     any case
    */
   public List<QueueRound.Opening> draws(Collection<String> pools, Supplier<String> seeds) {
     List<QueueRound.Opening> draws = new ArrayList<>();
@@ -130,14 +150,14 @@ public final class RoundPlanner {
   }
 
   /**
-   * Plans the ends and the turns.
+   * Plans which waiting checkouts expire, and which get their turn.
    *
-   * @param otherBytes what the new requests need of the round's {@link ByteBudget}
+   * @param otherBytes the bytes of the round's {@link ByteBudget} that the new requests need
    */
   public void serve(int otherBytes) {
     var _ = served.budget.admits(otherBytes);
     List<String> pools = new ArrayList<>(new TreeSet<>(room.queues().keySet()));
-    // A long queue must not take every round.
+    // Begin at a pseudo-random pool, so that one long queue cannot fill every round.
     Collections.rotate(pools, Long.hashCode(book.journal().count() * 0x9e3779b97f4a7c15L));
     pools.forEach(name -> serve(name, room.queue(name)));
   }
@@ -152,7 +172,8 @@ public final class RoundPlanner {
         wish.lacks = null;
       }
       if (wish.prospect == Wish.Prospect.ENDS) {
-        // These end even if the change is undone before all have had their round.
+        // Mark all checkouts that wait for this basket so far. They expire even if the seller
+        // undoes the change before the rounds have reached all of them.
         wish.endsBelow = revision + 1;
       } else if (wish.prospect == Wish.Prospect.OPEN && !stillLacks(wish)) {
         candidates.add(wish);
@@ -183,7 +204,10 @@ public final class RoundPlanner {
     return wish.lacks != null && stock.atBest(requireNonNull(stock.row(wish.lacks))) < wish.needs;
   }
 
-  /** The demand of a basket that may fit. For any other, notes what it lacks and returns null. */
+  /**
+   * Returns the demand of a basket if the stock would be enough for it after the release of all
+   * open holds. Otherwise it stores the first shortage in {@code wish}, and returns null.
+   */
   private @Nullable Demand ifItMayFit(Wish wish) {
     if (stillLacks(wish)) {
       return null;
@@ -198,7 +222,10 @@ public final class RoundPlanner {
     return null;
   }
 
-  /** Whether the pool has a queue, and all of these products use it. They must exist. */
+  /**
+   * Returns whether the pool has a queue, and the products of all lines use the pool. The products
+   * must exist.
+   */
   boolean usesQueue(List<Basket.Line> lines, String name) {
     Article pool = stock.row(name);
     return pool != null
@@ -273,7 +300,10 @@ public final class RoundPlanner {
     return null;
   }
 
-  /** The room that one kind of change has in a round. */
+  /**
+   * Limits the number and the total size of one kind of change in a round. There is one limit for
+   * the checkouts that are served, and one for those that are marked to expire.
+   */
   private final class Share {
     final ByteBudget budget = new ByteBudget();
     int changes;
@@ -285,22 +315,25 @@ public final class RoundPlanner {
     }
   }
 
-  /** The numbers of the checkouts that expire. */
+  /** Returns the numbers of the waiting checkouts that expire in this round. */
   public List<Long> ends() {
     return ends;
   }
 
-  /** The checkouts whose turn it is, in their order. */
+  /** Returns the checkouts that get their turn in this round, in the order of their turns. */
   public List<CheckoutRow> turns() {
     return turns;
   }
 
-  /** The time of the log at which more can be done even if nothing changes, or infinity. */
+  /**
+   * Returns the time, by the clock of the order log, at which another round can make progress even
+   * if nothing else changes. Returns infinity if there is no such time.
+   */
   double againAtMs() {
     return againAtMs;
   }
 
-  /** Whether a turn waits for open holds. */
+  /** Returns whether a turn cannot be decided until open holds are used or released. */
   boolean isContended() {
     return obstacles.containsValue(Obstacle.OPEN_HOLDS);
   }
@@ -317,7 +350,10 @@ public final class RoundPlanner {
     return obstacles.get(pool.name());
   }
 
-  /** The number of checkouts that still wait after the planned ends and turns. */
+  /**
+   * Returns the number of checkouts that still wait for a pool after the planned expiries and
+   * turns.
+   */
   int remaining(Article pool) {
     return room.queue(pool.name()).length() - leaving.getOrDefault(pool.name(), 0);
   }

@@ -18,12 +18,15 @@ import toystore.internal.time.Deadline;
 import toystore.protocol.api.PoolUse;
 
 /**
- * The order leader's copy of the pools and their products ({@link PoolChanges}). One thread at a
- * time refreshes it, and any thread may read.
+ * The order leader's copy of the catalog's rows for the pools and their products (see {@link
+ * PoolChanges}). Only one thread at a time refreshes it, and any thread may read it.
  */
 public final class SharedRows {
 
-  /** Most products of a pool have equal setups and uses, and share one object for each. */
+  /**
+   * The size limit of the two maps that intern sale setups and uses of pools. Most products of a
+   * pool have equal values, which then share one object.
+   */
   private static final int MAX_KNOWN = 10_000;
 
   private record Row(
@@ -44,7 +47,10 @@ public final class SharedRows {
   private final Map<PoolUse, PoolUse> knownUses = new HashMap<>();
   private final Set<String> opened = new LinkedHashSet<>();
 
-  /** Outlasts {@link #clear}, because the last known value counts while the catalog is down. */
+  /**
+   * The door of each pool. {@link #clear} keeps this map, because admissions use the last known
+   * doors while the catalog is down.
+   */
   private final Map<String, Entrance> entrances = new ConcurrentHashMap<>();
 
   private long changes;
@@ -55,9 +61,9 @@ public final class SharedRows {
   }
 
   /**
-   * Fetches all changes; see {@link PoolChanges.Since} for the parameters.
+   * Fetches all changes from the catalog. See {@link PoolChanges.Since} for the parameters.
    *
-   * @return the rows by name, with the asked ones
+   * @return a lookup of the rows by name, which also finds the products in {@code asked}
    */
   Function<String, @Nullable Article> refresh(
       boolean current,
@@ -126,7 +132,7 @@ public final class SharedRows {
     return values.computeIfAbsent(value, each -> each);
   }
 
-  /** Forgets the rows. */
+  /** Forgets the rows, so that the next refresh fetches all of them again. */
   void clear() {
     rows.clear();
     opened.clear();
@@ -135,17 +141,24 @@ public final class SharedRows {
     changes++;
   }
 
-  /** Grows whenever a row changes. */
+  /** Returns a counter that grows whenever a row changes. */
   long changes() {
     return changes;
   }
 
-  /** An object that stays the same until a row comes, goes, retires or gets another setup. */
+  /**
+   * Returns a token that identifies the current sale setups of all rows. It is replaced when a row
+   * is added, removed or retired, or gets another setup, but not when only the stock changes.
+   */
   Object setup() {
     return allSetups;
   }
 
-  /** The pools with a queue that may have opened. The caller removes those that need no draw. */
+  /**
+   * Returns the mutable set of the pools with a queue that may have just opened, and so may need a
+   * draw (the random ordering of the queue). The caller removes the pools that need no further
+   * draw.
+   */
   Set<String> opened() {
     return opened;
   }

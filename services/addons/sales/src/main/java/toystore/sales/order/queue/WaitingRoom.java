@@ -20,30 +20,43 @@ import toystore.protocol.api.Draw;
 import toystore.sales.order.checkout.WaitingList;
 
 /**
- * All queues of one replica. They follow from the journal alone, so every replica has the same
- * order. The thread that applies the log changes them, and any thread may read.
+ * All queues of one order replica. They are derived only from the journal, so every replica has the
+ * checkouts in the same order. The thread that applies the order log changes the queues, and any
+ * thread may read them.
  *
- * <p>H2 has only the numbers of the waiting checkouts, and a start reads their records. It must
- * rebuild exactly the queue that a running replica has, because the record of a draw counts its
- * entries.
+ * <p>A checkout that arrives before its pool opens is <em>early</em>. At the opening, a
+ * <em>draw</em> puts the early checkouts into a random order.
+ *
+ * <p>H2 stores only the numbers of the waiting checkouts, and a restart rebuilds the queues from
+ * their records. The result must be exactly the same as on a running replica, because the journal
+ * record of a draw includes the number of checkouts that take part in it.
  */
 public final class WaitingRoom implements WaitingList, JournalRows.Index {
 
-  /** Names the number of the last record that has added a checkout, a turn or a draw. */
+  /**
+   * The name of the journal's value that serves as the version of all queues. The value is the
+   * number of the last record that added a waiting checkout, a turn or a draw.
+   */
   static final UUID REVISION = CheckoutIds.of("queue revision");
 
-  /** Names the list of all draws. */
+  /** The name of the journal's list of the records of all draws. */
   static final UUID DRAWS = CheckoutIds.of("draws");
 
-  /** Only the queues in which somebody waits. */
+  /** The queues by pool name. Empty queues are removed. */
   private final Map<String, PoolQueue> queues = new ConcurrentHashMap<>();
 
-  /** Names the time of the log at the last turn in a queue. */
+  /**
+   * Returns the name of the journal's value with the time of the last turn in a pool's queue, by
+   * the clock of the order log.
+   */
   static UUID lastTurnIn(String pool) {
     return CheckoutIds.of("last turn", pool);
   }
 
-  /** Names the number of the last opening of a pool that has had its draw. */
+  /**
+   * Returns the name of the journal's value that says how many times the pool had opened at its
+   * last draw.
+   */
   static UUID drawnOpeningsOf(String pool) {
     return CheckoutIds.of("openings", pool);
   }
@@ -65,7 +78,10 @@ public final class WaitingRoom implements WaitingList, JournalRows.Index {
     }
   }
 
-  /** Whether a checkout is reserved in its turn, after waiting or at once. */
+  /**
+   * Returns whether this change reserves a checkout that got its turn in a queue, either after
+   * waiting or at once.
+   */
   static boolean isTurn(CheckoutEntry change) {
     return change.way().reserved() > 0 && change.checkout().entry() != null;
   }
@@ -75,8 +91,9 @@ public final class WaitingRoom implements WaitingList, JournalRows.Index {
   }
 
   /**
-   * Whether the next record adds a checkout that is not early itself, behind checkouts that await a
-   * draw. It then takes part in their draw, and the record of the draw counts it.
+   * Returns whether the next journal record adds a checkout that is not early, to a queue in which
+   * other checkouts still await a draw. Such a checkout takes part in their draw, and is included
+   * in the count in the draw's record.
    */
   boolean joinsDraw(JournalRecord record) {
     return record.entry() instanceof CheckoutEntry.Waiting(_, CheckoutRow checkout)
@@ -85,11 +102,15 @@ public final class WaitingRoom implements WaitingList, JournalRows.Index {
   }
 
   /**
-   * Undoes {@link #joinsDraw} where the next record contradicts it, because a replica of 1.1.0
-   * forgot it in a restart. No turn is given while anybody awaits a draw, and a draw counts its
-   * entries.
+   * Takes checkouts out of a pending draw if the next journal record shows that they have not
+   * joined it, contrary to {@link #joinsDraw}. This can happen because a replica of release 1.1.0
+   * forgot such checkouts' part in the draw when it restarted.
    *
-   * @return the numbers of the checkouts that turn out to have a place
+   * <p>Two kinds of record show it. A turn does, because no turn is given while any checkout awaits
+   * a draw. A draw does if its count of participants is lower than the number of checkouts that
+   * await it.
+   *
+   * @return the numbers of the checkouts that get their positions in the order of arrival instead
    */
   List<Long> leavesDraw(JournalRecord record) {
     return switch (record.entry()) {
@@ -104,12 +125,15 @@ public final class WaitingRoom implements WaitingList, JournalRows.Index {
     return requireNonNull(checkout.entry()).early();
   }
 
-  /** Follows the next record of the journal. */
+  /** Applies the next journal record to the queues. */
   public void add(JournalRecord record) {
     add(record, joinsDraw(record));
   }
 
-  /** Follows a record, given what {@link #joinsDraw} said when it was the next one. */
+  /**
+   * Applies a journal record to the queues. {@code joinsDraw} is the result that {@link #joinsDraw}
+   * had when the record was first applied.
+   */
   void add(JournalRecord record, boolean joinsDraw) {
     switch (record.entry()) {
       case CheckoutEntry.Waiting(_, CheckoutRow checkout) ->
@@ -131,33 +155,36 @@ public final class WaitingRoom implements WaitingList, JournalRows.Index {
     }
   }
 
-  /** The number of checkouts that wait for a pool. */
+  /** Returns the number of checkouts that wait for a pool. */
   public int length(String pool) {
     return queue(pool).length();
   }
 
-  /** The queue of a pool, which may be empty. */
+  /** Returns the queue of a pool, which may be empty. */
   PoolQueue queue(String pool) {
     PoolQueue queue = queues.get(pool);
     return queue == null ? new PoolQueue() : queue;
   }
 
-  /** The queues in which somebody waits, by the name of the pool. */
+  /** Returns the non-empty queues by pool name. */
   Map<String, PoolQueue> queues() {
     return Collections.unmodifiableMap(queues);
   }
 
-  /** The number of lots that {@link #sort} would compute. */
+  /**
+   * Returns the number of checkouts that {@link #sort} would have to sort. Each needs a
+   * <em>lot</em>, the hash that is its sort key.
+   */
   long unsortedLots() {
     return queues.values().stream().mapToLong(PoolQueue::unsortedLots).sum();
   }
 
-  /** Sorts all draws now, so that no reader has to. */
+  /** Computes the order of all draws that are not sorted yet, so that no later reader has to. */
   void sort() {
     queues.values().forEach(PoolQueue::sort);
   }
 
-  /** The number of waiting checkouts. */
+  /** Returns the number of waiting checkouts in all queues. */
   long length() {
     return queues.values().stream().mapToLong(PoolQueue::length).sum();
   }

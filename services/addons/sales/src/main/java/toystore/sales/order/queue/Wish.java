@@ -5,36 +5,47 @@ import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Basket;
 
 /**
- * A basket for which checkouts wait. A queue has few different ones, so these alone tell whether
- * anybody fits.
+ * One distinct basket in a pool's queue, shared by all waiting checkouts that want exactly these
+ * lines. A queue has few distinct baskets, so the leader checks only these to find out whether any
+ * checkout can be served.
  */
 final class Wish {
 
   private final List<Basket.Line> lines;
 
-  /** The number of checkouts that wait for this basket. The lock of the queue guards it. */
+  /**
+   * The number of checkouts that wait for this basket. Guarded by the monitor of the {@link
+   * PoolQueue}.
+   */
   int waiting;
 
-  /** The leader has seen that the checkouts with lower numbers must end. This is not replicated. */
+  /**
+   * The checkouts with this basket whose number is below this value must expire, for example
+   * because the sale has closed. Only the leader sets the value, and it is not replicated.
+   */
   volatile long endsBelow;
 
-  /** What the setups of its products and pools allow a basket, whatever the stock is. */
+  /**
+   * The fate of a basket according to the sale setups of its products and pools, regardless of the
+   * stock. Its checkouts must expire, or must wait for the sale to open, or can be served.
+   */
   enum Prospect {
     ENDS,
     NOT_OPEN,
     OPEN
   }
 
-  // What the leader's last plan has found, so that the next one need not read the lines again.
+  // The following fields cache the findings of the leader's last plan, so that the next plan need
+  // not check the basket's lines again.
   Prospect prospect = Prospect.NOT_OPEN;
 
-  /** The {@link SharedRows#setup} for which the other findings hold. */
+  /** The value of {@link SharedRows#setup} for which the cached findings are valid. */
   @Nullable Object setup;
 
-  /** A product or pool that had too few units, or null. */
+  /** The name of a product or pool that had too few units for this basket, or null. */
   @Nullable String lacks;
 
-  /** The units that the basket needs of it. */
+  /** The number of units that the basket needs of the product or pool in {@link #lacks}. */
   int needs;
 
   Wish(List<Basket.Line> lines) {
@@ -46,7 +57,9 @@ final class Wish {
     return lines;
   }
 
-  /** The memory that a wish with these lines needs, in units of about 32 bytes. */
+  /**
+   * Returns the memory that a basket with these lines takes in a queue, in units of about 32 bytes.
+   */
   static int weight(List<Basket.Line> lines) {
     return 4 + lines.size();
   }

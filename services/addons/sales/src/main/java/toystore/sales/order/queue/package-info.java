@@ -1,4 +1,7 @@
-/** The queues of pools: waiting checkouts, draws and turns (docs/internals/design/pools.md). */
+/**
+ * The queues of pools: the waiting checkouts, the draw that orders them at random when a pool
+ * opens, and their turns (docs/internals/design/pools.md).
+ */
 @NullMarked
 package toystore.sales.order.queue;
 

@@ -32,9 +32,13 @@ import toystore.protocol.api.Refund;
 import toystore.protocol.api.SalesQuery;
 
 /**
- * Reads one page of the sales, refunds and payouts of some days, in the order in which they
- * happened. A place is a number of orders and of records, and the place at which the log ended for
- * the first page. So a list also ends while the store sells, and never spans a restore.
+ * Reads one page of the sales, refunds and payouts in a range of days, in the order in which they
+ * happened.
+ *
+ * <p>A cursor consists of the numbers of orders and of journal records that have been scanned, and
+ * of the end of both sequences when the first page was read. The list stops at that end, so it is
+ * finite even while the store keeps selling. The cursor includes the hashes at that end, so a list
+ * never continues across a restore.
  */
 public final class BookingScan {
   private static final int MAX_ROWS = 1_000;
@@ -52,9 +56,11 @@ public final class BookingScan {
   private long records;
 
   /**
-   * @param after the place of the previous page, or null
-   * @throws ApiException with status 400 if that is no place, and 410 if a restore has lost it or
-   *     the days have archived orders
+   * Prepares the scan of one page.
+   *
+   * @param after the cursor from the previous page, or null for the first page
+   * @throws ApiException with status 400 if {@code after} is not a cursor, and 410 if a restore has
+   *     made it invalid or the range includes archived orders
    */
   public BookingScan(OrderLog log, SalesQuery days, @Nullable String after) {
     this.log = log;
@@ -97,7 +103,10 @@ public final class BookingScan {
         + (record == null ? RunningHash.START : record.hash()).substring(0, 8);
   }
 
-  /** Reads at least one row, and begins no further one after the deadline. */
+  /**
+   * Returns the page. It scans at least one order or record, and begins no further one once {@code
+   * enough} has passed.
+   */
   public Found<List<Booking>> page(Deadline enough) {
     IndexCursor sales = log.index().orders().onDays(days);
     IndexCursor moneyBack = log.index().journal().onDays(days, IndexKey.MONEY_BACK.of(""));
@@ -153,7 +162,7 @@ public final class BookingScan {
       String label = PaidBy.of(made.refund(), () -> views.paidBy(made.from().order()));
       addBack(time, made.from().order(), made.cents(), label, views.refund(record, null));
     } else if (record.entry() instanceof PaidOut paid) {
-      // The order may be archived, but its refunds know it.
+      // The order may be archived, so take its details from the record of its first refund.
       long refund = journal.list(OrderCancelled.of(paid.order()), -1, 1).getFirst();
       OrdersSince.Sale order = ((OrderCancelled) journal.entry(refund)).from().order();
       addBack(time, order, -paid.cents(), PaidBy.OWED, null);
@@ -161,7 +170,11 @@ public final class BookingScan {
     }
   }
 
-  /** Adds a refund, or without one, a half of a payout. */
+  /**
+   * Adds a row for money that goes back to a buyer. The row is a refund, or, if {@code refund} is
+   * null, one of the two rows of a payout. These move the amount from the label {@code owed} to the
+   * label under which staff paid it.
+   */
   private void addBack(
       Instant time,
       OrdersSince.Sale order,

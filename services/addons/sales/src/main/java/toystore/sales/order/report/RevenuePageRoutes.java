@@ -16,15 +16,24 @@ import toystore.protocol.api.SalesQuery;
 import toystore.replica.Replica;
 import toystore.sales.message.SalesCalls;
 
-/** The endpoints of an order replica for the pages of a report and of its bookings. */
+/**
+ * The endpoints at which an order replica returns pages of the sales reports, and of the list of
+ * single sales, refunds and payouts (the bookings).
+ */
 public final class RevenuePageRoutes {
-  /** A page ends after this time, long before a front end would ask another replica. */
+  /**
+   * The time limit for reading one page. It is far shorter than the time after which a front end
+   * would try another replica.
+   */
   private static final Duration WORK = Duration.ofMillis(100);
 
   private final Replica<OrderLog> replica;
   private final Duration timeout;
 
-  /** A page keeps a core and a connection to H2 busy. The others remain for sales. */
+  /**
+   * Lets the replica read only one page of a report at a time. Each page occupies a core and an H2
+   * connection, and the other cores and connections must stay free for sales.
+   */
   private final Bulkhead pages = new Bulkhead(1, "reports");
 
   public RevenuePageRoutes(Replica<OrderLog> replica, Duration timeout) {

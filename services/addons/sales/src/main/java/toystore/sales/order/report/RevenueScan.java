@@ -24,9 +24,15 @@ import toystore.order.log.table.LogPrefix;
 import toystore.protocol.api.SalesQuery;
 
 /**
- * Reads one page of a report: the next orders, and the next cancellations in the journal. Wall
- * clocks can go back, so it asks the index of every block, whatever the range. A place is a number
- * of orders and of records, with both running hashes.
+ * Reads one page of a report: it adds up the next orders, and the next cancellations in the
+ * journal.
+ *
+ * <p>The rows are stored with an index for each block of rows. The scan checks the index of every
+ * block, whatever range of days is asked for: wall clocks can go back, so the rows are not sorted
+ * by time.
+ *
+ * <p>A cursor consists of the numbers of orders and of journal records that have been scanned, and
+ * of the running hashes of both sequences at that point.
  */
 final class RevenueScan implements UnitCounter {
   private static final int MAX_LINES = 10_000;
@@ -42,13 +48,19 @@ final class RevenueScan implements UnitCounter {
   private long orders;
   private long records;
 
-  /** The time that was last converted, and its day. The orders of a batch have the same time. */
+  /**
+   * The last time that was converted to a day, with the result in {@code lastDay}. This cache works
+   * well because all orders of a batch have the same time.
+   */
   private long lastMs;
 
   private LocalDate lastDay;
 
   /**
-   * @param takings whether the lines have labels in place of products
+   * Prepares the scan of one page.
+   *
+   * @param takings whether to group the money by payment label, such as cash or card, instead of by
+   *     product
    */
   RevenueScan(OrderLog log, SalesQuery query, boolean takings) {
     this.labels = takings ? new ByLabel(new FullOrders(log.journal())::paidBy, this) : null;
@@ -61,10 +73,10 @@ final class RevenueScan implements UnitCounter {
   }
 
   /**
-   * Reads at least one step.
+   * Returns the next page. It always reads at least one batch of rows.
    *
-   * @param after the place of the previous page, or null
-   * @param enough when to begin no further step
+   * @param after the cursor from the previous page, or null for the first page
+   * @param enough the time after which no further batch is begun
    */
   RevenuePage page(@Nullable String after, Deadline enough) {
     LocalDate first = firstDayIfArchived(log, archived, query);
@@ -82,7 +94,8 @@ final class RevenueScan implements UnitCounter {
       orders = countOrders(Math.min(ofOrders.next(orders), end.orders()));
       records = countRecords(Math.min(ofRecords.next(records), end.records()));
     } while (!isAtEnd() && tally.size() < MAX_LINES && !enough.passed());
-    // The first release stored names as they were typed.
+    // The first release stored product names as they were typed, so convert them to their canonical
+    // form.
     return new RevenuePage(
         begins,
         tally.lines(labels == null ? ProductName::canonical : label -> label),
@@ -95,7 +108,10 @@ final class RevenueScan implements UnitCounter {
     return orders == end.orders() && records == end.records();
   }
 
-  /** The first day without archived orders if a range begins before it, and otherwise null. */
+  /**
+   * Checks whether a range of days may include archived orders. If so, returns the first day that
+   * has none, and otherwise null.
+   */
   static @Nullable LocalDate firstDayIfArchived(
       OrderLog log, LogPrefix archived, SalesQuery range) {
     if (archived.orders() == 0) {
@@ -107,8 +123,10 @@ final class RevenueScan implements UnitCounter {
   }
 
   /**
-   * Archived orders have lost their times. The last one is not younger than the first order that is
-   * kept, nor than the record that has placed or followed it. A restore's record has no own time.
+   * Returns an upper bound for the time of the last archived order, since the store does not keep
+   * the times of archived orders. That order cannot be newer than the first order that is kept, nor
+   * than the journal record that placed it or came next after it. A record that a restore wrote is
+   * ignored, because it has no time of its own.
    */
   private static long archivedUntilMs(OrderLog log, long archived) {
     long firstKeptMs = required(log.lookup().byNumber(archived), archived).placedAtMs();
@@ -120,7 +138,10 @@ final class RevenueScan implements UnitCounter {
         : Math.min(firstKeptMs, next.stamp().wallMs());
   }
 
-  /** Returns whether this log has the place, and all orders after it. */
+  /**
+   * Moves the scan to a cursor. Returns false if the cursor does not belong to this replica's
+   * history, or if orders after it have been archived.
+   */
   private boolean moveTo(String place) {
     Matcher parts = PLACE.matcher(place);
     if (!parts.matches()) {
@@ -136,7 +157,8 @@ final class RevenueScan implements UnitCounter {
 
   private String place() {
     String ofOrders = orders == archived.orders() ? archived.hash() : order(orders - 1).hash();
-    // Replicas of other releases continue a scan from this text, so its form must not change.
+    // A replica of another release may continue the scan from this cursor, so its format must not
+    // change.
     return orders
         + "-"
         + records
@@ -145,7 +167,10 @@ final class RevenueScan implements UnitCounter {
         + (records == 0 ? "" : record(records - 1).hash());
   }
 
-  /** Counts the next block or step of orders, and returns the number after it. */
+  /**
+   * Adds up the next orders: a whole block from its stored sums if possible, and otherwise a batch
+   * of single rows. Returns the number of the first order that it has not added.
+   */
   private long countOrders(long from) {
     UnitCounter each = labels == null ? this : labels;
     long next = labels == null ? from : log.index().orders().countTakings(from, end.orders(), this);
@@ -156,7 +181,7 @@ final class RevenueScan implements UnitCounter {
     return next;
   }
 
-  /** Counts the next block or step of records, and returns the number after it. */
+  /** Like {@link #countOrders}, for the records of the journal. */
   private long countRecords(long from) {
     UnitCounter each = labels == null ? this : labels;
     long next =
@@ -178,7 +203,7 @@ final class RevenueScan implements UnitCounter {
 
   static LoggedOrder required(@Nullable LoggedOrder row, long number) {
     if (row == null) {
-      // It was archived a moment ago. The front end asks again.
+      // The order was archived during this scan. The front end retries the call.
       throw ApiException.unavailable("this replica lacks order " + number);
     }
     return row;

@@ -1,4 +1,4 @@
-/** The pages from which a front end adds up a report of sales. */
+/** Reads the pages from which a front end adds up the sales reports. */
 @NullMarked
 package toystore.sales.order.report;
 

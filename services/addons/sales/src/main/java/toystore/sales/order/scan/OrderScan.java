@@ -11,8 +11,8 @@ import toystore.order.log.table.OrderCursor;
 import toystore.order.log.table.OrderLookup;
 
 /**
- * One step through the orders. It ends after a short time, so that it occupies a core only briefly,
- * and the client asks for the next step. Not thread-safe.
+ * One step of a scan over the orders. A step ends after a short time, so that it occupies a core
+ * only briefly, and the client then asks for the next step. Not thread-safe.
  */
 final class OrderScan {
   private static final Duration STEP = Duration.ofMillis(50);
@@ -34,10 +34,11 @@ final class OrderScan {
   }
 
   /**
-   * Shows the orders to a visitor, until it returns false or the time is up. A step always shows at
-   * least one order, if one follows.
+   * Passes the orders to a visitor, until the visitor returns false or the time is up. A step
+   * always visits at least one order, if any candidate remains.
    *
-   * @param candidates gives the first order from a number on that the visitor must see
+   * @param candidates maps an order number to the first order at or after it that the visitor must
+   *     see
    * @throws ApiException with status 410 if the next order is archived
    */
   void run(LongUnaryOperator candidates, Predicate<LoggedOrder> visitor) {
@@ -52,8 +53,8 @@ final class OrderScan {
         last = Math.min(number, end) - 1;
         return;
       }
-      // The time begins after the first read, so that a slow disk does not shrink a step to one
-      // order.
+      // The step's timer starts after the first read, so that a slow disk does not reduce every
+      // step to a single order.
       enough = enough == null ? Deadline.in(STEP) : enough;
       last = number;
       if (!visitor.test(order) || enough.passed()) {
@@ -62,7 +63,7 @@ final class OrderScan {
     }
   }
 
-  /** The number after which the next step begins. */
+  /** Returns the order number after which the next step begins. */
   long last() {
     return last;
   }
@@ -72,8 +73,9 @@ final class OrderScan {
   }
 
   /**
-   * Finds the last order before a time, or returns -1. Only a leader's clock that went back breaks
-   * the order of the times.
+   * Returns the number of the last order that was placed before a time, or -1 if there is none. The
+   * binary search relies on the orders being sorted by time, which holds unless a leader's clock
+   * has gone back.
    *
    * @param first the first order that is not archived
    * @throws ApiException with status 410 if an archived order may be from this time or later

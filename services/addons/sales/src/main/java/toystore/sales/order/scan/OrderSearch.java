@@ -22,13 +22,22 @@ import toystore.order.log.report.IndexCursor;
 import toystore.order.log.report.IndexKey;
 import toystore.protocol.api.Order;
 
-/** Finds the orders of a product or a pool, or those that are owed money. */
+/**
+ * Finds the orders of a product or of a pool, or the orders for which staff still owe the buyer a
+ * refund.
+ */
 public record OrderSearch(
     OrderLog log, @Nullable String product, @Nullable String pool, boolean onlyOwed) {
-  /** Ends before a front end would ask another replica. */
+  /**
+   * The time limit for finding the orders with an owed refund in the index. It is shorter than the
+   * time after which a front end would try another replica.
+   */
   private static final Duration OWED_SEARCH = Duration.ofMillis(400);
 
-  /** One step, as {@link OrderScan} makes it. */
+  /**
+   * Returns one page of the matching orders after the order number {@code after}. The page is one
+   * short {@link OrderScan}, so it can have fewer than {@code limit} orders although more follow.
+   */
   public Found<List<Order>> page(long after, int limit, LongToIntFunction cancelledUnits) {
     FullOrders views = new FullOrders(log.journal());
     List<Order> found = new ArrayList<>();
@@ -47,7 +56,9 @@ public record OrderSearch(
     return new Found<>(found, scan.hasMore() ? Long.toString(scan.last()) : null);
   }
 
-  /** Gives the first order from a number on that may match. */
+  /**
+   * Returns a function that maps an order number to the first order at or after it that may match.
+   */
   private LongUnaryOperator candidates() {
     NavigableSet<Long> owed =
         onlyOwed ? log.index().owedOrders(log.journal(), Deadline.in(OWED_SEARCH)) : null;
@@ -61,7 +72,10 @@ public record OrderSearch(
     return from -> from;
   }
 
-  /** Goes through the orders of the records that a cursor finds. */
+  /**
+   * Maps an order number to the first order at or after it that was placed by one of the journal
+   * records that an index cursor finds.
+   */
   private static final class Placed implements LongUnaryOperator {
     private final Journal.View journal;
     private final IndexCursor records;

@@ -33,7 +33,8 @@ public final class ScanRoutes {
   public ScanRoutes(Replica<OrderLog> replica, LongToIntFunction cancelledUnits, Duration timeout) {
     this.cancelledUnits = cancelledUnits;
     this.log = replica.state();
-    // With limits of its own, so that no buyer's read of a checkout waits for a step.
+    // The scans get their own JournalReads, and so their own concurrency limit. A buyer's read of a
+    // checkout therefore never waits for a scan.
     this.reads = new JournalReads(replica, timeout);
   }
 

@@ -3,9 +3,12 @@ package toystore.sales.order.ticket;
 import java.util.function.Function;
 import toystore.internal.stored.catalog.Door;
 
-/** Knows where people are admitted. */
+/** Supplies the {@link Door} of each pool, which says which tickets the pool admits. */
 @FunctionalInterface
 public interface Doors {
-  /** The door of each pool as the catalog has last described it. An unknown pool admits all. */
+  /**
+   * Returns a function that maps a pool's name to its door, as last read from the catalog. An
+   * unknown pool admits all its tickets.
+   */
   Function<String, Door> current() throws InterruptedException;
 }

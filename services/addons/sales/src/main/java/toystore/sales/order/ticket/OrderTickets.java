@@ -15,8 +15,8 @@ import toystore.order.journal.JournalBook;
 import toystore.protocol.api.Ticket;
 
 /**
- * Reads the tickets of one order from the journal. A ticket to which nothing has happened has no
- * record, and costs no query.
+ * Reads the state of one order's tickets from the journal. A ticket that was never admitted,
+ * replaced or cancelled has no journal record, so no record has to be read for it.
  */
 public final class OrderTickets {
   private final JournalBook journal;
@@ -25,18 +25,25 @@ public final class OrderTickets {
   private final int remaining;
   private final @Nullable RefundRow lastRefund;
 
-  /** Reads the order with this number and quantity, while the log applies no other entry. */
+  /**
+   * Reads the current state of the order with this number and quantity. The caller must make sure
+   * that no other log entry is applied meanwhile.
+   */
   public OrderTickets(JournalBook journal, long order, int quantity) {
     this(journal, order, quantity, Long.MAX_VALUE);
   }
 
-  /** Reads the order as it was before the record {@code end}, whatever the log adds meanwhile. */
+  /**
+   * Reads the order as it was before the journal record with the number {@code end}. Later records
+   * are ignored, so log entries may be applied meanwhile.
+   */
   OrderTickets(JournalBook journal, long order, int quantity, long end) {
     this.journal = journal;
     this.end = end;
     this.names = TicketIndex.ofOrder(order);
     long last = journal.value(names);
-    // No value names a cancellation from before tickets.
+    // The indexed value normally gives the newest cancellation. It is not set by cancellations from
+    // releases that had no tickets, so fall back to the list of all cancellations.
     List<Long> found = last != 0 && last < end ? List.of(last) : list(OrderCancelled.of(order));
     OrderCancelled newest =
         found.isEmpty() ? null : (OrderCancelled) journal.entry(found.getLast());
@@ -49,12 +56,12 @@ public final class OrderTickets {
     return all.isEmpty() || all.getLast() < end ? all : all.stream().filter(n -> n < end).toList();
   }
 
-  /** The newest cancellation, or null if the order has none. */
+  /** Returns the order's newest cancellation, or null if it has none. */
   @Nullable RefundRow lastRefund() {
     return lastRefund;
   }
 
-  /** What is left of the order's total. */
+  /** Returns the order's total less all its refunds, in cents. */
   public long remainingCents(long unitPriceCents) {
     return lastRefund == null ? unitPriceCents * remaining : lastRefund.remainingCents();
   }
@@ -63,12 +70,18 @@ public final class OrderTickets {
     return remaining;
   }
 
-  /** See {@link RefundRow#unusedFrom}. */
+  /**
+   * Returns the ticket number from which on all tickets are cancelled, except those that were ever
+   * admitted. See {@link RefundRow#unusedFrom}.
+   */
   int unusedFrom() {
     return lastRefund == null ? remaining + 1 : lastRefund.unusedFrom();
   }
 
-  /** See {@link RefundRow#allFrom}. */
+  /**
+   * Returns the ticket number from which on all tickets are cancelled. See {@link
+   * RefundRow#allFrom}.
+   */
   int allFrom() {
     return lastRefund == null ? remaining + 1 : lastRefund.allFrom();
   }

@@ -27,10 +27,16 @@ import toystore.protocol.api.Refusal;
 import toystore.sales.order.payment.Payments;
 import toystore.sales.order.payment.Refunds;
 
-/** Decides one cancellation: which tickets it takes, how much money it gives back, and who pays. */
+/**
+ * Decides one cancellation: which tickets it cancels, how much money it refunds, and who pays that
+ * money. An order's payment has up to three parts (see {@link Paid}): the money that the shop took
+ * online, the money that staff took, and the part that was free.
+ */
 public final class RefundRules {
 
-  /** These rules as checkouts use them. */
+  /**
+   * These rules as the {@link Refunds} interface, through which the rules for checkouts call them.
+   */
   public static final Refunds REFUNDS =
       new Refunds() {
         @Override
@@ -61,10 +67,13 @@ public final class RefundRules {
   private final OrderTickets tickets;
   private final long remainingCents;
 
-  /** The chosen tickets, but no more than a record can name. */
+  /**
+   * The numbers of the tickets to cancel, for the journal record. The list stops at {@code
+   * Refund.MAX_UNITS} tickets, the most that a record can list.
+   */
   private final List<Integer> units = new ArrayList<>();
 
-  /** All chosen tickets. */
+  /** The numbers of all tickets to cancel. */
   private final BitSet taken = new BitSet();
 
   private int chosen;
@@ -93,8 +102,11 @@ public final class RefundRules {
   }
 
   /**
-   * A refund without a payer counts under the label of its order. But if only the difference of an
-   * exchange was free, the buyer gets real money.
+   * Returns the request's refund details, with the payer corrected in one case. A refund that the
+   * shop does not pay, and that has no payment label, is normally booked under the label of its
+   * order. But an order from an exchange can have the label {@code free} although only the price
+   * difference was free. The buyer then gets real money back, so the refund is booked under {@code
+   * counter}.
    */
   private static RefundDetails termsFor(BoughtOrder bought, RefundDetails asked) {
     Paid paid = bought.paid();
@@ -113,9 +125,10 @@ public final class RefundRules {
   }
 
   /**
-   * Adds a cancellation that the store itself has worked out. It may take used tickets.
+   * Adds a cancellation whose amount the store has computed itself, as in a call-off. Unlike the
+   * default for a client's request, it may cancel used tickets.
    *
-   * @param parts who has taken the amount
+   * @param parts how the amount divides between the shop, staff and the free part
    */
   public static CheckoutAnswer decide(
       JournalBook journal,
@@ -130,7 +143,11 @@ public final class RefundRules {
     return taken.stream().mapToLong(new TicketValues(journal, bought.order())::of).sum();
   }
 
-  /** The entries of earlier levels refund the price. */
+  /**
+   * Returns the amount to refund if the request gives none: the current value of the cancelled
+   * tickets. Below the feature level {@code SAFE_DEFAULTS}, it is their original price, limited to
+   * the part of the order's total that is not refunded yet.
+   */
   private long defaultCents() {
     return hasSafeDefaults(journal)
         ? valueOfTaken()
@@ -151,7 +168,8 @@ public final class RefundRules {
   }
 
   private CheckoutAnswer decide(JournalWriter writer, @Nullable Paid parts) {
-    // This comes first, so that whoever repeats a task learns that it is done.
+    // Check the label "once" before all other refusals, so that a client that repeats a refund
+    // learns that it has already been made.
     String once = details.once();
     if (once != null && journal.byKey(TicketIndex.withLabel(cancel.order(), once)) != null) {
       return refusal(Refusal.Reason.ALREADY_REFUNDED, 0);
@@ -177,8 +195,9 @@ public final class RefundRules {
   }
 
   /**
-   * Says who pays an amount back (promise P17). The buyer gets nothing for what was free, unless
-   * the request names both the payer and the amount.
+   * Divides a refund between the shop, staff and the free part, so that the money goes back the way
+   * it came (promise P17 in docs/internals/correctness.md). The buyer gets no money for the free
+   * part, unless the request gives both the payer and the amount.
    */
   private Paid divide(long cents) {
     Paid left = Payments.left(bought, journal, Long.MAX_VALUE);
@@ -204,7 +223,10 @@ public final class RefundRules {
     return taken.stream().mapToObj(payments::of).reduce(Paid.NOTHING, Paid::plus);
   }
 
-  /** Each part gets a record, so a reader of the feed finds one payer for each amount. */
+  /**
+   * Writes the refund to the journal. Each payer's part gets its own record, so that every amount
+   * in the feed has exactly one payer.
+   */
   private CheckoutAnswer pay(JournalWriter writer, Paid parts) {
     Long byCard = details.byCard();
     if (byCard != null && byCard >= parts.money()) {
@@ -227,7 +249,8 @@ public final class RefundRules {
   private RefundRow firstPart(Paid parts) {
     RefundRow asked = row(parts.total(), parts);
     if (parts.money() == 0 && parts.free() > 0 && !Objects.equals(details.cents(), 0L)) {
-      // A refund without a label counts under that of its order.
+      // A refund without a payment label is booked under the label of its order, so it needs no
+      // label if the order's label is already "free".
       boolean asOrder = asked.paidBy() == null && PaidBy.isFree(bought.paidBy());
       return asked.with(parts.free(), false, asOrder ? null : PaidBy.FREE, parts);
     } else if (!details.divides()) {
@@ -239,7 +262,10 @@ public final class RefundRules {
     return asked.with(parts.shop(), parts.shop() > 0 || bought.paidBy() == null, null, parts);
   }
 
-  /** Returns the refusal, or null if these tickets can be cancelled. */
+  /**
+   * Selects the tickets that the request lists. Returns null if they can be cancelled, and
+   * otherwise the refusal.
+   */
   private @Nullable CheckoutAnswer take(List<Integer> named) {
     int quantity = bought.order().quantity();
     int used = 0;
@@ -260,7 +286,11 @@ public final class RefundRules {
     return used > 0 && details.ifUnused() ? refusal(Refusal.Reason.ALREADY_ADMITTED, used) : null;
   }
 
-  /** Takes unused tickets from the highest number down, and then used ones. Returns as above. */
+  /**
+   * Selects the tickets for a request that lists none: first unused tickets, from the highest
+   * number down, and then used ones. Returns null if they can be cancelled, and otherwise the
+   * refusal.
+   */
   private @Nullable CheckoutAnswer choose() {
     while (chosen < cancel.quantity() && unusedFrom > 1) {
       TicketState ticket = tickets.ticket(--unusedFrom);

@@ -48,7 +48,9 @@ public final class ReplicaTicketRoutes {
           new TicketAnswer.Undecided(RecentRefusals.IN_PROGRESS));
 
   /**
-   * @param checkouts returns the checkout with an id, or null
+   * Creates the endpoints.
+   *
+   * @param checkouts returns the checkout with a given id, or null if there is none
    */
   public ReplicaTicketRoutes(
       Replica<OrderLog> replica,
@@ -62,7 +64,8 @@ public final class ReplicaTicketRoutes {
     this.checkouts = checkouts;
     this.proofs = proofs;
     this.unitCents = unitCents;
-    // Each has limits of its own, so that the door waits for no buyer's list.
+    // Each JournalReads has its own concurrency limit, so that a lookup at the door never waits
+    // behind the buyers' lists of tickets.
     this.lists = new JournalReads(replica, timeout);
     this.door = new JournalReads(replica, timeout);
   }
@@ -76,7 +79,10 @@ public final class ReplicaTicketRoutes {
         .serve(SalesCalls.ADMISSIONS, read(door, (place, _) -> count(place.at())));
   }
 
-  /** The first leader logs the secret within a moment, and the front end then asks again. */
+  /**
+   * Throws status 503 if the store does not have the secret for ticket codes yet. The store's first
+   * leader commits the secret shortly after it starts, and the front end retries the call.
+   */
   private void requireSecret() {
     if (!log.feature(TicketFeature.class).hasSecret()) {
       throw ApiException.unavailable("the store is starting");
@@ -111,7 +117,10 @@ public final class ReplicaTicketRoutes {
             .toList());
   }
 
-  /** A code fits only its own order, so an admission needs no proof. */
+  /**
+   * Returns the write whose proof must be checked, which only a replacement of a code has. An
+   * admission needs no proof, because a ticket's code is valid only for its own order.
+   */
   private static ProofCheck.@Nullable Write write(TicketRequest request) {
     return request instanceof TicketRequest.Replace
         ? new ProofCheck.Write(request.order(), request.keyId())
@@ -147,8 +156,9 @@ public final class ReplicaTicketRoutes {
   private Found<List<Ticket>> ofOrder(SalesCalls.TicketsOfOrder page, CallContext call) {
     long number = page.number();
     String proof = page.proof();
-    // Only a front end of release 2.0.0 omits the parameter. It also drops the client's proof, so a
-    // shop that sends one would get no codes during the upgrade.
+    // The proof is null only in a call from a front end of release 2.0.0, which never forwards the
+    // client's proof. Show the codes in that case. Otherwise even a shop that sends a proof would
+    // get no codes during the upgrade.
     boolean withCodes =
         proof == null || proofs.showsCodes(number, proof.equals(OrderProof.NONE) ? null : proof);
     LoggedOrder order = log.lookup().kept(number);

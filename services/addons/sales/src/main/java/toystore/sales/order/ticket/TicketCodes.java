@@ -14,11 +14,12 @@ import toystore.order.journal.JournalBook;
 import toystore.sales.message.TicketCode;
 
 /**
- * Derives the codes of tickets from the store's secret, so that a sale stores nothing for them.
- * Printed tickets depend on the formula. Not thread-safe.
+ * Derives the codes of tickets from the store's secret, so that a sale need not store them. Tickets
+ * that are already printed depend on the formula. Not thread-safe.
  *
- * <p>A code depends on the running hash of its order, or of the record that has replaced it. After
- * a restore, a new order or replacement has another hash, so no other ticket gets a lost code.
+ * <p>A code depends on the running hash of its order or, if the code was replaced, on the running
+ * hash of the replacement's journal record. An order or replacement that is made after a restore
+ * has a different hash, so the code of a lost ticket is never given to another ticket.
  */
 public final class TicketCodes {
   private static final String ALGORITHM = "HmacSHA256";
@@ -38,7 +39,7 @@ public final class TicketCodes {
     }
   }
 
-  /** The code that a ticket has now. */
+  /** Returns the current code of a ticket. */
   public TicketCode current(LoggedOrder order, int unit, TicketState ticket) {
     List<String> replacements = ticket.replacements();
     return code(
@@ -51,9 +52,10 @@ public final class TicketCodes {
   }
 
   /**
-   * How many replacements came before a code of this order.
+   * Verifies a code for a ticket of this order, and returns how often the ticket's code had been
+   * replaced when this code was issued. The result is 0 for the original code.
    *
-   * @throws ApiException with status 404 if the store has never issued it
+   * @throws ApiException with status 404 if the store has never issued the code
    */
   public int replacementsBefore(TicketCode shown, LoggedOrder order, JournalBook journal) {
     int unit = shown.unit();

@@ -14,7 +14,10 @@ import toystore.order.journal.JournalWriter;
 import toystore.order.log.OrderFeature;
 import toystore.order.log.OrderLogCommand;
 
-/** Tickets in one replica of the order log. Memory has only the secret. */
+/**
+ * Applies the log entries for tickets in one order replica. It keeps only the secret for the ticket
+ * codes in memory, and all other state is in the journal.
+ */
 public final class TicketFeature implements OrderFeature {
   private final JournalBook journal;
   private volatile @Nullable TicketSecret secret;
@@ -25,12 +28,15 @@ public final class TicketFeature implements OrderFeature {
     this.secret = stored == 0 ? null : (TicketSecret) this.journal.entry(stored);
   }
 
-  /** Whether the tickets have codes. */
+  /** Returns whether the store has the secret that it needs to compute ticket codes. */
   public boolean hasSecret() {
     return secret != null;
   }
 
-  /** The codes for one thread. The store must have its secret. */
+  /**
+   * Returns a new generator of ticket codes, for use by one thread. {@link #hasSecret} must be
+   * true.
+   */
   public TicketCodes codes() {
     return new TicketCodes(requireNonNull(secret));
   }

@@ -16,9 +16,13 @@ import toystore.order.journal.JournalBook;
 import toystore.order.journal.JournalRows;
 import toystore.protocol.api.AdmissionCount;
 
-/** The named values and lists of tickets. Stored data depends on each name. */
+/**
+ * Indexes the journal records about tickets. The journal's index consists of numeric values and of
+ * lists of record numbers, each named by a UUID. These names are stored, so the formulas for them
+ * must not change.
+ */
 public record TicketIndex(JournalBook journal) implements JournalRows.Index {
-  /** Names the number of the record with the secret. */
+  /** The name of the value that has the number of the record with the secret for ticket codes. */
   static final UUID SECRET = CheckoutIds.of("ticket secret");
 
   @Override
@@ -52,12 +56,17 @@ public record TicketIndex(JournalBook journal) implements JournalRows.Index {
         .forEach((name, change) -> values.put(name, journal.value(name) + change));
   }
 
-  /** Whether a ticket has a change, or a cancellation that names it, from a record on. */
+  /**
+   * Returns whether a record with the number {@code firstRecord} or higher has changed this ticket,
+   * or has cancelled it by its number.
+   */
   boolean hasChanged(long order, int unit, long firstRecord) {
     return !journal.list(ofUnit(ofOrder(order), unit), firstRecord - 1, 1).isEmpty();
   }
 
-  /** How many are admitted at a place. */
+  /**
+   * Returns how many tickets, and how many people, are currently admitted at the door {@code at}.
+   */
   public AdmissionCount admitted(String at) {
     return new AdmissionCount(at, journal.value(ticketsAt(at)), journal.value(placesAt(at)));
   }
@@ -70,14 +79,18 @@ public record TicketIndex(JournalBook journal) implements JournalRows.Index {
     return CheckoutIds.of("admitted places", at);
   }
 
-  /** Names the number of the newest cancellation of an order that has a {@link RefundRow}. */
+  /**
+   * Returns the name of the value that has the record number of the order's newest cancellation.
+   * Old cancellations without a {@link RefundRow} do not set this value.
+   */
   static UUID ofOrder(long order) {
     return CheckoutIds.of("tickets", Long.toString(order));
   }
 
   /**
-   * Names the list of a ticket's changes, and of the cancellation that has named it. It needs no
-   * further hash, because a cancellation may look at a million tickets.
+   * Returns the name of the list of a ticket's records: its admissions, undos and replacements, and
+   * a cancellation that listed it by its number. The name is derived from the order's name by
+   * arithmetic instead of by hashing, because one cancellation may look up a million tickets.
    */
   static UUID ofUnit(UUID ofOrder, int unit) {
     return new UUID(
@@ -85,7 +98,10 @@ public record TicketIndex(JournalBook journal) implements JournalRows.Index {
         ofOrder.getLeastSignificantBits());
   }
 
-  /** Names the list with the one cancellation of an order that has this label. */
+  /**
+   * Returns the name of the list that contains the order's cancellation with the label {@code
+   * once}. An order has at most one cancellation with each label.
+   */
   public static UUID withLabel(long order, String once) {
     return CheckoutIds.of("once", Long.toString(order), once);
   }

@@ -5,12 +5,19 @@ import toystore.internal.stored.checkout.BoughtOrder;
 import toystore.internal.stored.checkout.Paid;
 import toystore.sales.order.payment.Payments;
 
-/** Who has taken the value of each ticket of an order. The tickets add up without a lost cent. */
+/**
+ * Divides the value of each ticket of an order into the part that the shop took, the part that
+ * staff took, and the part that was free. The parts of all tickets add up exactly, without losing a
+ * cent to rounding.
+ */
 final class TicketPayments {
   private final TicketValues values;
   private final Paid all;
 
-  /** For each unit, the value of all tickets up to it. Only a mixed payment needs it. */
+  /**
+   * The running total of the tickets' values: element {@code n} is the value of the tickets 1 to
+   * {@code n}. It is filled only if the payment has more than one part.
+   */
   private final long[] upTo;
 
   private final int unitCents;

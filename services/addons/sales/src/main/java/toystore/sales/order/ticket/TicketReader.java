@@ -20,9 +20,12 @@ import toystore.sales.message.TicketAnswer;
 import toystore.sales.message.TicketCode;
 import toystore.sales.order.payment.Payments;
 
-/** Reads tickets for clients, as they were when this reader was made. Not thread-safe. */
+/** Reads tickets for clients, as they were when this reader was created. Not thread-safe. */
 final class TicketReader {
-  /** A place in a list of tickets is the order's number and the unit. */
+  /**
+   * The format of a cursor in a list of tickets: the order's number, and the ticket's number within
+   * that order.
+   */
   private static final Pattern PLACE = Pattern.compile("([0-9]{1,18})-([0-9]{1,7})");
 
   private final OrderLog log;
@@ -37,7 +40,10 @@ final class TicketReader {
     this.codes = log.feature(TicketFeature.class).codes();
   }
 
-  /** The ticket with a code. Throws the errors of the API. */
+  /**
+   * Returns the ticket with this code. Throws an {@link ApiException} if the code is unknown or was
+   * replaced, or if the order is archived.
+   */
   Ticket ticket(TicketCode code) {
     LoggedOrder order = log.lookup().kept(code.order());
     if (order == null) {
@@ -57,9 +63,9 @@ final class TicketReader {
   }
 
   /**
-   * A page of the tickets of one order.
+   * Returns a page of the tickets of one order.
    *
-   * @param after the place at which the previous page ended, or null
+   * @param after the cursor at which the previous page ended, or null for the first page
    */
   Found<List<Ticket>> ofOrder(long number, @Nullable String after, int limit, boolean withCodes) {
     return page(number, 1, null, after, limit, withCodes);
@@ -71,9 +77,10 @@ final class TicketReader {
   }
 
   /**
-   * A page of the tickets of consecutive orders.
+   * Returns a page of the tickets of consecutive orders.
    *
-   * @param checkout has placed these orders. If it is null, each order needs a search for its own
+   * @param checkout the checkout that placed these orders. If it is null, the checkout of each
+   *     order is searched in the journal
    */
   Found<List<Ticket>> page(
       long firstOrder,
@@ -115,7 +122,8 @@ final class TicketReader {
               bought, Payments.left(bought, log.journal(), end), tickets.remaining(), values);
       while (++unit <= order.quantity()) {
         TicketState state = tickets.ticket(unit);
-        // The records that a ticket makes this replica read also bound its admissions.
+        // Charge the budget for each journal record of the ticket. This limits the reads, and also
+        // the size of the answer, because each admission in the answer has a record.
         if (page.size() == limit || !budget.admits(ByteBudget.FIXED * state.changes())) {
           return new Found<>(page, page.getLast().orderNumber() + "-" + page.getLast().unit());
         }

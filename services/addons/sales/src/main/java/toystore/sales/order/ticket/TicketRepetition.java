@@ -27,8 +27,9 @@ import toystore.order.log.leader.LeaderTasks;
 import toystore.order.log.leader.OrderProposer;
 
 /**
- * Lets the leader of a restored store repeat each {@link DroppedTicket} of its host, and then
- * deletes their file.
+ * Repeats the admissions, undos and replacements of tickets that a restore has lost. The restore
+ * writes these changes to a file on each host, as one {@link DroppedTicket} for each ticket. The
+ * order leader proposes them to the order log again, and then deletes its host's file.
  */
 public final class TicketRepetition {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -42,8 +43,12 @@ public final class TicketRepetition {
   private volatile boolean done;
 
   /**
-   * @param logsOriginals tells whether the store has {@link FeatureLevel#SAFE_RESCUES}. Without it,
-   *     a replaced ticket gets yet another code, so that the door need not wait for a missing host
+   * Creates the task for the changes in {@code file}, which need not exist.
+   *
+   * @param logsOriginals returns whether the store has the level {@link FeatureLevel#SAFE_RESCUES},
+   *     at which a repeated replacement gives the ticket the same code as the lost one did. Below
+   *     that level, the ticket gets yet another code. The level cannot rise while a host is
+   *     missing, and admissions must not wait for that
    */
   public TicketRepetition(
       OrderLog log, OrderProposer proposer, Path file, Callable<Boolean> logsOriginals) {
@@ -54,7 +59,10 @@ public final class TicketRepetition {
     this.done = Files.notExists(file);
   }
 
-  /** Repeats the changes as soon as the tickets can keep their new codes. */
+  /**
+   * Starts a leader task that repeats the changes as soon as the feature level lets replaced
+   * tickets keep their codes.
+   */
   public void start(LeaderTasks tasks) {
     tasks.repeat(
         () -> {
@@ -66,7 +74,10 @@ public final class TicketRepetition {
         () -> {});
   }
 
-  /** Must precede each decision that depends on the codes or the admissions of a ticket. */
+  /**
+   * Repeats the changes, unless that has been done already. Call it before each decision that
+   * depends on the code or the admissions of a ticket.
+   */
   public void complete() throws Exception {
     if (done) {
       return;
@@ -108,7 +119,11 @@ public final class TicketRepetition {
     }
   }
 
-  /** A host that has missed a later restore can have a file about other orders. */
+  /**
+   * Returns whether the store's current history continues from the restore point for which the file
+   * was written. A host that has missed a later restore can still have an old file, which is about
+   * different orders.
+   */
   private boolean continues(OrderHead moment) {
     JournalRecord restored = log.journal().record(moment.records());
     return restored != null
@@ -117,8 +132,9 @@ public final class TicketRepetition {
   }
 
   /**
-   * A ticket that has changed since the restore gets no steps. Either an earlier leader has
-   * repeated them, or they would overrule a later decision of the staff.
+   * Returns the steps that repeat the lost changes of one ticket. Returns no steps if the ticket
+   * has changed since the restore. In that case, either an earlier leader has already repeated the
+   * changes, or they would overrule a later decision of the staff.
    */
   private List<TicketStep> steps(DroppedTicket dropped, OrderHead moment, boolean withOriginals) {
     TicketEntry first = dropped.changes().getFirst().entry();

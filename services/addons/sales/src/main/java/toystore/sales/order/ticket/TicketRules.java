@@ -10,19 +10,23 @@ import toystore.protocol.api.Refusal;
 import toystore.protocol.api.Ticket;
 
 /**
- * Decides admissions, undos and replacements (docs/internals/design/tickets.md). The rules use
- * neither storage nor network, so that a model can drive them.
+ * Decides admissions, undos and replacements when their log entry is applied
+ * (docs/internals/design/tickets.md). The rules access neither storage nor network directly, so
+ * that tests can run them on a model of the store.
  */
 public record TicketRules(JournalBook journal, JournalWriter writer) {
-  /** What the log has decided about a step. */
+  /** The decision about one {@link TicketStep}. */
   public sealed interface Outcome {}
 
-  /** The step has succeeded, now or earlier. This is the ticket afterwards. */
+  /**
+   * The step has succeeded, and {@code ticket} is the state afterwards. {@code replayed} is true if
+   * an earlier attempt with the same key had already made the change.
+   */
   public record Changed(TicketState ticket, boolean replayed) implements Outcome {}
 
   public record Denied(Refusal.Reason reason, TicketState ticket) implements Outcome {}
 
-  /** Another request has used the key. */
+  /** The step is refused, because a different request has already used its key. */
   public record OtherBody() implements Outcome {}
 
   public Outcome decide(TicketStep step) {
@@ -40,7 +44,10 @@ public record TicketRules(JournalBook journal, JournalWriter writer) {
     return new Changed(tickets.ticket(step.unit()), false);
   }
 
-  /** Why a ticket refuses a scan, or else a replacement. Null if it does not. */
+  /**
+   * Returns the reason why the ticket's state forbids a change, or null if it allows it. The change
+   * is an admission or an undo, or a replacement of the code if {@code scan} is null.
+   */
   static Refusal.@Nullable Reason objection(TicketStep.@Nullable Scan scan, TicketState ticket) {
     if (scan != null && scan.replacements() != ticket.replacements().size()) {
       return Refusal.Reason.REPLACED;
@@ -57,7 +64,7 @@ public record TicketRules(JournalBook journal, JournalWriter writer) {
     if (scan != null && ticket.isAdmitted(scan.at(), null)) {
       return Refusal.Reason.ALREADY_ADMITTED;
     }
-    // Each request about a ticket reads all its records.
+    // The number of changes is limited, because every request about a ticket reads all its records.
     return ticket.changes() >= Ticket.MAX_CHANGES ? Refusal.Reason.TOO_MANY : null;
   }
 

@@ -28,8 +28,9 @@ import toystore.sales.message.TicketCode;
 import toystore.sales.message.TicketRequest;
 
 /**
- * Decides admissions, undos and replacements while this replica leads. It checks the codes, and the
- * log decides the rest, with one entry for a batch. It also works while the catalog is down.
+ * Decides admissions, undos and replacements while this replica leads. The leader verifies the
+ * ticket codes, and then proposes one log entry for the whole batch, to which the replicas apply
+ * the {@link TicketRules}. This also works while the catalog is down.
  */
 public final class TicketService {
   private static final TicketAnswer OTHER_BODY =
@@ -40,7 +41,10 @@ public final class TicketService {
   private final TicketFeature tickets;
   private final Doors doors;
 
-  /** A request that names a ticket. */
+  /**
+   * A request whose ticket exists: its position in the batch, the ticket's order and pools, and its
+   * step for the log entry.
+   */
   private record Found(int position, LoggedOrder order, List<PoolUse> uses, TicketStep step) {}
 
   public TicketService(OrderLog log, OrderProposer proposer, Doors doors) {
@@ -59,7 +63,7 @@ public final class TicketService {
         () -> {});
   }
 
-  /** Gives the store its secret, unless it has one. */
+  /** Creates the store's secret for ticket codes and commits it, unless the store has one. */
   public void chooseSecret() throws Exception {
     if (!tickets.hasSecret()) {
       SecureRandom random = new SecureRandom();
@@ -70,14 +74,19 @@ public final class TicketService {
     }
   }
 
-  /** Returns one answer for each request. If this method throws, all are undecided. */
+  /**
+   * Returns one answer for each request. If this method throws, the outcome of every request is
+   * unknown.
+   */
   public List<TicketAnswer> decide(List<TicketRequest> requests, Deadline deadline)
       throws Exception {
     TicketCodes codes = tickets.codes();
     TicketAnswer[] answers = new TicketAnswer[requests.size()];
     List<Found> found = find(requests, codes, answers);
     if (found.size() < requests.size()) {
-      // A deposed leader lacks the newest orders and codes.
+      // If this replica has lost its leadership without noticing, it may lack the newest orders and
+      // codes. So confirm that it still leads, and search again, before reporting an unknown
+      // ticket.
       proposer.awaitEarlierEntries(deadline.timeLimit());
       found = find(requests, codes, answers);
     }
@@ -97,8 +106,11 @@ public final class TicketService {
   }
 
   /**
-   * Lets a scan admit nobody if the ticket does not get in at its place. The log refuses such a
-   * scan, because only the log knows a repeated key. An undo also works where the door has gone.
+   * Returns the step with the number of people that the ticket admits at the scanned door, which is
+   * 0 if the ticket is not valid there. The leader leaves the refusal of such a scan to the {@link
+   * TicketRules}, because only they can tell whether its key repeats an earlier successful scan.
+   *
+   * <p>An undo is not checked, so that it still works after the pool has lost its door.
    */
   private TicketStep atDoor(Found found) throws InterruptedException {
     TicketStep step = found.step();
@@ -118,7 +130,10 @@ public final class TicketService {
         null);
   }
 
-  /** Answers the requests that name no ticket, and returns the others. */
+  /**
+   * Looks up the ticket of each request, and returns the requests whose ticket exists. The errors
+   * of the other requests are stored in {@code answers}.
+   */
   private List<Found> find(
       List<TicketRequest> requests, TicketCodes codes, TicketAnswer[] answers) {
     FullOrders views = new FullOrders(log.journal());
@@ -163,7 +178,11 @@ public final class TicketService {
     return found;
   }
 
-  /** An older replica would halt at this field, so until then an undo means the present one. */
+  /**
+   * Returns the time of the admission that an undo refers to, or null for the current admission. It
+   * returns null until the feature level shows that all replicas know this field, because an older
+   * replica would halt on a log entry that has it.
+   */
   private @Nullable String admissionOf(TicketRequest.Scan scan) {
     return log.journal().level() < FeatureLevel.SAFE_RESCUES ? null : scan.admission();
   }
@@ -202,7 +221,10 @@ public final class TicketService {
     };
   }
 
-  /** The answer to a code never shows another one, because its sender may have stolen it. */
+  /**
+   * Returns the ticket as the client sees it. The answer to a scan shows only the scanned code and
+   * never the replacement, because the sender may have stolen the old code.
+   */
   private static Ticket view(
       TicketRequest request,
       LoggedOrder order,

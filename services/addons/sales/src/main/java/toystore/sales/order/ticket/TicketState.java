@@ -8,12 +8,13 @@ import toystore.protocol.api.Ticket;
 import toystore.sales.message.TicketCode;
 
 /**
- * What has happened to one ticket.
+ * The state of one ticket, derived from its journal records.
  *
- * @param admissions those that are not undone, oldest first
- * @param used whether it was ever admitted, even if that was undone
- * @param replacements the running hashes of the records that gave it new codes, oldest first
- * @param changes the number of its records
+ * @param admissions the admissions that have not been undone, oldest first
+ * @param used whether the ticket was ever admitted, even if that was undone
+ * @param replacements the running hashes of the records that gave the ticket new codes, oldest
+ *     first
+ * @param changes the number of the ticket's journal records
  */
 public record TicketState(
     boolean cancelled,
@@ -21,13 +22,19 @@ public record TicketState(
     boolean used,
     List<String> replacements,
     int changes) {
-  /** Whether the ticket has an admission at this place. With a time, only that one counts. */
+  /**
+   * Returns whether the ticket is admitted at the door {@code at}. If {@code time} is not null, the
+   * admission must have exactly that time.
+   */
   boolean isAdmitted(String at, @Nullable String time) {
     return admissions.stream()
         .anyMatch(made -> made.at().equals(at) && (time == null || time.equals(made.time())));
   }
 
-  /** What clients see. The first release stored names as they were typed. */
+  /**
+   * Returns the ticket as clients see it. The product's name is converted to its canonical form,
+   * because the first release stored names as they were typed.
+   */
   Ticket view(TicketCode code, LoggedOrder order, @Nullable Integer places) {
     return new Ticket(
         code.text(),

@@ -9,31 +9,42 @@ import toystore.internal.stored.order.OrdersSince;
 import toystore.order.journal.JournalBook;
 
 /**
- * What each ticket of an order is worth, in cents: its price, less an equal part of each amount
- * that was refunded while it was valid. Together, they are worth at most what is left of the order.
+ * The value of each ticket of an order, in cents. A refund that cancels no ticket is divided
+ * equally among the tickets that are valid at that time, and a ticket's value is its price less its
+ * parts of such refunds. The sum of the values never exceeds the order's total less all its
+ * refunds.
  */
 public final class TicketValues {
 
   /**
-   * With this label, release 1.2.0 refunded what tickets were worth after it had cancelled them.
+   * The prefix of the label {@code once} in some refunds of release 1.2.0. In an exchange, that
+   * release first cancelled the old tickets, and then refunded their value separately under this
+   * label. Such a refund does not lower the value of the remaining tickets.
    */
   private static final String OF_EXCHANGED = "exchange-amount:";
 
   private final OrdersSince.Sale order;
   private final BitSet valid = new BitSet();
 
-  /** What each unit has lost, or nothing while none has. A price fits into an int. */
+  /**
+   * The cents by which refunds have lowered each ticket's value, indexed by the ticket's number.
+   * The array is empty until the first such refund. An int is enough, because every price fits into
+   * one.
+   */
   private int[] lost = {};
 
-  /** The smallest unit of the currency, according to the last cancellation that was read. */
+  /** The smallest unit of the currency in cents, taken from the last cancellation that was read. */
   private int unitCents = 1;
 
-  /** Reads an order while the log applies no other entry. */
+  /**
+   * Computes the current values of an order's tickets. The caller must make sure that no other log
+   * entry is applied meanwhile.
+   */
   public TicketValues(JournalBook journal, OrdersSince.Sale order) {
     this(journal, order, Long.MAX_VALUE);
   }
 
-  /** Reads the order as it was before the record {@code end}. */
+  /** Computes the values as they were before the journal record with the number {@code end}. */
   TicketValues(JournalBook journal, OrdersSince.Sale order, long end) {
     this.order = order;
     valid.set(1, order.quantity() + 1);
@@ -43,7 +54,9 @@ public final class TicketValues {
         left -= follow(journal, number);
       }
     }
-    // A ticket that is worth less than its part passes the rest on to the others.
+    // Lower the values until their sum does not exceed the unrefunded part of the order's total. If
+    // a ticket reaches 0 before it has lost its equal part, the next pass takes the rest from the
+    // other tickets.
     for (long excess = sum() - left; excess > 0; excess = sum() - left) {
       IntStream.rangeClosed(1, order.quantity())
           .filter(unit -> of(unit) == 0)
@@ -52,7 +65,10 @@ public final class TicketValues {
     }
   }
 
-  /** Returns the amount of the cancellation in a record. */
+  /**
+   * Applies the cancellation in the journal record with this number to the tickets, and returns its
+   * amount in cents.
+   */
   private long follow(JournalBook journal, long number) {
     OrderCancelled made = (OrderCancelled) journal.entry(number);
     RefundRow row = made.row(() -> 0);
@@ -73,7 +89,10 @@ public final class TicketValues {
     return row.cents();
   }
 
-  /** Takes an equal part from each valid ticket, and the odd cents or yen from the first ones. */
+  /**
+   * Lowers the values of all valid tickets by equal parts of {@code cents}. The remainder of the
+   * division (the odd cents or yen) is taken from the tickets with the lowest numbers.
+   */
   private void lower(long cents) {
     lost = lost.length > 0 ? lost : new int[order.quantity() + 1];
     int count = valid.cardinality();
@@ -85,7 +104,7 @@ public final class TicketValues {
     }
   }
 
-  /** The value of the ticket with this number, which is 0 once it is cancelled. */
+  /** Returns the value of the ticket with this number, or 0 if it is cancelled. */
   public long of(int unit) {
     return valid.get(unit) ? order.unitPriceCents() - (lost.length > 0 ? lost[unit] : 0) : 0;
   }
@@ -94,7 +113,7 @@ public final class TicketValues {
     return valid.stream().mapToLong(this::of).sum();
   }
 
-  /** The sum if no ticket counts more than this. */
+  /** Returns the sum of the values, with each ticket's value capped at {@code each} cents. */
   public long sumUpTo(long each) {
     return valid.stream().mapToLong(unit -> Math.min(each, of(unit))).sum();
   }

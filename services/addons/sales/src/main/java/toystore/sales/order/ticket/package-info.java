@@ -1,4 +1,4 @@
-/** Tickets: their codes, their admissions, and which of them a refund takes. */
+/** Tickets in an order replica: their codes, their admissions, and the refunds that cancel them. */
 @NullMarked
 package toystore.sales.order.ticket;
 
