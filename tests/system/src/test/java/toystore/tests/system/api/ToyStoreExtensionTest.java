@@ -68,6 +68,7 @@ class ToyStoreExtensionTest {
   }
 
   @Test
+  @LongSuite.Manual
   @DisplayName("After kill -9 of the tests' JVM, no process and no file is left")
   void killedJvmLeavesNothing() throws Exception {
     Process tests = tests(launcher(), ExtensionUsers.Endless.class).start();

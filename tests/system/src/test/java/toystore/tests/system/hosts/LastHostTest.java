@@ -25,12 +25,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Isolated;
 import tools.jackson.databind.JsonNode;
 import toystore.client.StoreAccess;
 import toystore.client.ToyStore;
@@ -58,8 +57,7 @@ import toystore.toyctl.cluster.datadir.RunFiles;
  * is a loopback address with a data directory of its own.
  */
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
-@Order(3)
-@ResourceLock(ToyctlInTest.CERTIFICATE)
+@Isolated("nine nodes need both cores")
 class LastHostTest {
   private static final Duration SOON = Duration.ofSeconds(90);
   private static final long STOCKED = 1_000_000;

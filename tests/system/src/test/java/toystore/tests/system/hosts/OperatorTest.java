@@ -7,15 +7,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import toystore.tests.support.suites.LongSuite;
-import toystore.tests.system.ToyctlInTest;
 import toystore.tests.system.hosts.OperatorPlan.On;
 import toystore.tests.system.hosts.OperatorPlan.Restore;
 import toystore.tests.system.hosts.OperatorPlan.Step;
@@ -27,7 +25,7 @@ import toystore.tests.system.hosts.OperatorPlan.Step;
  * not told. {@code -Dseed} plays another plan.
  */
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
-@ResourceLock(ToyctlInTest.CERTIFICATE)
+@Isolated("nine nodes need both cores")
 class OperatorTest {
   /** Together they also have moments and copies from before a recovery or a replacement. */
   private static final List<Long> SEEDS = List.of(525L, 678L, 887L, 1923L, 2511L, 2606L);
@@ -56,7 +54,7 @@ class OperatorTest {
   }
 
   @Test
-  @Tag("slow")
+  @LongSuite.Hosts
   @DisplayName("A host that missed the second restore of a moment joins, and no order is lost")
   void missedRestore() throws IOException, InterruptedException {
     List<Integer> all = List.of(1, 2, 3);

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -52,6 +53,10 @@ public class DocumentedCommandsTest {
   /** The documents whose commands CI runs. Each other one would cost it the start of a store. */
   private static final List<Path> IN_CI =
       Stream.of("README.md", "docs/start.md").map(HOME::resolve).toList();
+
+  /** The commands that start a throwaway store. Only the long suite runs them. */
+  private static final Predicate<String> THROWAWAY =
+      Pattern.compile("bin/toyctl (demo|chaos|bench|evaluate)\\b.*").asMatchPredicate();
 
   /** The README tests the script bin/toyctl. */
   private static final List<Path> ONLY_WITH_BASH = List.of(HOME.resolve("README.md"));
@@ -170,14 +175,14 @@ public class DocumentedCommandsTest {
   @DisplayName("The commands of the first pages succeed and print what the pages show")
   @Tag("slow")
   Stream<DynamicTest> commandsSucceed() {
-    return testsOf(IN_CI.stream());
+    return testsOf(IN_CI.stream(), THROWAWAY);
   }
 
   @TestFactory
-  @DisplayName("So do those of all other documents")
+  @DisplayName("So do all commands of all documents")
   @LongSuite.Manual
   Stream<DynamicTest> commandsOfLongDocumentsSucceed() {
-    return testsOf(documents().filter(document -> !IN_CI.contains(document)));
+    return testsOf(documents(), _ -> false);
   }
 
   @TestFactory
@@ -193,7 +198,7 @@ public class DocumentedCommandsTest {
       boolean same =
           Files.exists(HOME.resolve(name)) && commands.equals(commandsOf(HOME.resolve(name)));
       if (!same && !commands.isEmpty() && isSelected(name)) {
-        tests.add(dynamicTest(name.toString(), () -> runAll(released, page)));
+        tests.add(dynamicTest(name.toString(), () -> runAll(released, page, _ -> false)));
       }
     }
     return tests;
@@ -211,12 +216,12 @@ public class DocumentedCommandsTest {
         .toList();
   }
 
-  private static Stream<DynamicTest> testsOf(Stream<Path> documents) {
+  private static Stream<DynamicTest> testsOf(Stream<Path> documents, Predicate<String> skipped) {
     return documents
         .map(document -> HOME.relativize(document))
         .filter(document -> isSelected(document) && hasCommands(HOME.resolve(document)))
         .map(document ->
-            dynamicTest(document.toString(), () -> runAll(HOME, HOME.resolve(document))));
+            dynamicTest(document.toString(), () -> runAll(HOME, HOME.resolve(document), skipped)));
   }
 
   private static boolean hasCommands(Path document) {
@@ -227,7 +232,8 @@ public class DocumentedCommandsTest {
     }
   }
 
-  private static void runAll(Path manual, Path document) throws IOException, InterruptedException {
+  private static void runAll(Path manual, Path document, Predicate<String> skipped)
+      throws IOException, InterruptedException {
     try (TestStore store = TestStore.prepare()) {
       Path work = Files.createDirectories(store.data().resolveSibling("work"));
       Files.createSymbolicLink(work.resolve("docs"), manual.resolve("docs"));
@@ -246,7 +252,7 @@ public class DocumentedCommandsTest {
       try {
         for (Command command : commandsOf(document)) {
           String line = today ? command.line() : LastManual.upgraded(command.line());
-          if (!line.isEmpty() && !RUN_BY_OTHER_TESTS.contains(line)) {
+          if (!line.isEmpty() && !RUN_BY_OTHER_TESTS.contains(line) && !skipped.test(line)) {
             check(
                 line.replace(":12503", ":" + (store.portBase() + 3))
                     .replace("mv data ", "mv '" + store.data() + "' "),

@@ -17,11 +17,10 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -37,8 +36,7 @@ import toystore.tests.system.releases.Transcript.Request;
 
 /** Opens the stores that {@link StoredDataRecorder} has written with each release. */
 @Tag("slow")
-@ResourceLock(ToyctlInTest.CERTIFICATE)
-@Order(2)
+@Isolated("seven nodes need both cores")
 class StoredDataTest {
   /** Only long tests open these. CI opens the last two releases, each on one engine. */
   static final List<String> FURTHER_STORES =
