@@ -177,8 +177,8 @@ public final class TokenRegistry {
         // time.
         warn("the changed access tokens are not used: " + e);
       } catch (IOException e) {
-        // A file is damaged, so drop all tokens that came from it. Otherwise, a revoked token would
-        // stay valid only because another line of the file is damaged.
+        // A file is damaged, so drop the tokens of this host's token file. A revoked token must not
+        // stay valid only because another line is damaged.
         warn("the access tokens in this host's files are not used: " + e.getMessage());
         ofFile = List.of();
         changeTimes = times;

@@ -45,7 +45,7 @@ record LongList<T>(List<T> items, Function<T, ?> view) {
     JacksonCalls.run(() -> write(target));
   }
 
-  // yields, because the JVM never preempts a virtual thread
+  // This method yields regularly, because the JVM never preempts a virtual thread.
   @SuppressWarnings("ThreadPriorityCheck")
   private void write(OutputStream target) {
     ObjectWriter writer =

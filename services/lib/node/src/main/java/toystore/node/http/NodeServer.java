@@ -47,9 +47,10 @@ import toystore.settings.StoreConfig;
 import toystore.settings.Topology;
 
 /**
- * The listeners of a node. The API listener serves HTTP requests and the messages of other nodes.
- * The observe listener serves the health and the metrics of the node. A front end can also serve
- * HTTP at a {@link ProxySocket}. The response to every error is an {@link ApiProblem} in JSON.
+ * The listeners of a node. The API listener serves HTTP requests and the binary messages of other
+ * nodes. The observe listener serves the health and the metrics of the node. A front end can also
+ * serve HTTP at a {@link ProxySocket}. The response to every error is an {@link ApiProblem} in
+ * JSON.
  */
 public final class NodeServer implements AutoCloseable {
   private static final String OBSERVE = "observe";

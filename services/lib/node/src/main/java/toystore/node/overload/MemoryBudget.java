@@ -4,9 +4,9 @@ import java.util.concurrent.Callable;
 import toystore.node.failure.OverloadedException;
 
 /**
- * Limits the memory for one kind of long data to a sixteenth of the heap. Without this limit, any
- * client could announce long bodies on thousands of connections and never send them, or ask for
- * long answers and never read them.
+ * Limits the memory for one kind of long data, such as request bodies or responses, to a sixteenth
+ * of the heap. Without this limit, any client could announce long bodies on thousands of
+ * connections and never send them, or ask for long answers and never read them.
  */
 public final class MemoryBudget {
   /**

@@ -7,16 +7,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Limits how many requests each client may send in a second. A client that was silent may send the
- * requests of one second at once.
+ * Limits how many requests each client may send in a second. A client that has been idle may send a
+ * burst of up to one second's worth of requests.
  *
- * <p>The state of a client is one time: when its requests so far would have ended if they had
- * arrived at the permitted rate (the generic cell rate algorithm of ITU-T I.371).
+ * <p>The state of a client is a single timestamp: the time at which its requests so far would have
+ * ended if they had arrived at exactly the permitted rate (the generic cell rate algorithm of ITU-T
+ * I.371).
  */
 public final class RequestRate {
   private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
-  /** With more clients than this, the state of silent clients is removed. */
+  /** If more clients than this are tracked, the entries of idle clients are removed. */
   private static final int MANY_CLIENTS = 10_000;
 
   private final long nanosPerRequest;
@@ -35,7 +36,9 @@ public final class RequestRate {
     this.clock = clock;
   }
 
-  /** Whether a client may send a request now. */
+  /**
+   * Returns whether a client may send a request now. If so, the request is charged to the client.
+   */
   public boolean permits(SocketAddress client) {
     long now = clock.getAsLong();
     if (ends.size() > MANY_CLIENTS) {

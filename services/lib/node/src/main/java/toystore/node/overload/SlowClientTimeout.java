@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  * reserved memory forever.
  *
  * <p>To end a wait, this class interrupts the waiting thread, which closes the connection. The
- * thread that ends the wait must not close the connection itself: before it closes an encrypted
- * connection, Helidon sends a last message, and would also wait for the client.
+ * thread that ends the wait must not close the connection itself. Before Helidon closes an
+ * encrypted connection, it sends a last TLS message, so that thread would also block on the slow
+ * client.
  */
 public final class SlowClientTimeout {
   private static final System.Logger LOG = System.getLogger(SlowClientTimeout.class.getName());
@@ -62,7 +63,8 @@ public final class SlowClientTimeout {
   private synchronized void finish() {
     waiting = null;
     if (ended) {
-      // This thread may use a file next, and an interrupted thread would close the file.
+      // Clear the interrupt. This thread may use a file channel next, which closes itself when an
+      // interrupted thread uses it.
       var _ = Thread.interrupted();
     }
   }
@@ -86,15 +88,16 @@ public final class SlowClientTimeout {
   }
 
   /**
-   * Closes the connection, on the thread that serves it. Helidon would do so too, but its last
-   * message to the client has no time limit.
+   * Closes the connection; call this on the thread that serves it. Helidon would close the
+   * connection too, but without a time limit for sending the last TLS message to the client. Here,
+   * {@link #end} can interrupt that send.
    */
   public void closeConnection() {
     synchronized (this) {
       sinceNanos = System.nanoTime();
       waiting = Thread.currentThread();
       if (ended) {
-        // Closes the connection without a last message.
+        // With the interrupt set, the connection closes without sending a last TLS message.
         waiting.interrupt();
       }
     }

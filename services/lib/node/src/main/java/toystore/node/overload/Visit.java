@@ -10,24 +10,35 @@ import toystore.internal.time.Deadline;
 import toystore.node.failure.OverloadedException;
 
 /**
- * What the limits of a listener know about one connection: the place of its request at the {@link
- * Entrance}, and how its client takes refusals. Only the thread of the connection changes it.
+ * The state that overload control keeps for one connection: whether its current request has a slot
+ * at the {@link Entrance}, which limits concurrent sales, and how often its client has been refused
+ * in a row. Only the thread of the connection changes this state.
  *
- * <p>While others wait at the listener, a connection that is older than 5 s ends after its next
- * answer, unless that request was a later step of a checkout.
+ * <p>While new connections wait because the listener is full, a connection that is older than 5 s
+ * is closed after its next response. It stays open if that request was a POST that begins no sale,
+ * such as the confirmation of a checkout.
  */
 public final class Visit {
   static final ScopedValue<Visit> CURRENT = ScopedValue.newInstance();
 
   private static final int MAX_BODY_BYTES = MemoryBudget.SHORT_BYTES;
 
-  /** The shortest Retry-After. */
+  /**
+   * The delay of a refusal for a client that retries too soon. It equals the shortest time that a
+   * node sends in {@code Retry-After}.
+   */
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
-  /** A proxy sends the requests of several clients on one connection. */
+  /**
+   * The number of refusals in quick succession that are sent without a delay. It is more than one,
+   * because a proxy sends the requests of several clients on one connection.
+   */
   private static final int PROMPT_REFUSALS = 2;
 
-  /** A connection that is closed sooner would cost more in handshakes than it sells. */
+  /**
+   * The minimum age of a connection that is closed to make room for others. If connections were
+   * closed sooner, the additional handshakes would cost more than the sales on them.
+   */
   private static final long SHORTEST_STAY_NANOS = Duration.ofSeconds(5).toNanos();
 
   private enum Stage {
@@ -43,7 +54,10 @@ public final class Visit {
   private final long beganNanos;
   private Stage stage = Stage.NO_CHECKOUT;
 
-  /** Whether the request is a POST that begins no checkout, such as a confirm. */
+  /**
+   * Whether the current request is a POST that begins no sale, such as the confirmation of a
+   * checkout.
+   */
   private boolean concludes;
 
   private long waitedNanos;
@@ -63,13 +77,16 @@ public final class Visit {
     this.heldUpUntil = beganNanos;
   }
 
-  /** The visit that this thread serves. On any other thread, nothing is limited. */
+  /**
+   * Returns the state of the connection that this thread serves. On a thread that serves no
+   * connection, returns a new object that imposes no limits.
+   */
   public static Visit current() {
     return CURRENT.isBound() ? CURRENT.get() : new Visit(Entrance.NONE, () -> false);
   }
 
   /**
-   * Notes the head of the next request.
+   * Begins the next request, whose head has just been received.
    *
    * @param postedTo the path of a POST, or null for another method
    */
@@ -81,14 +98,16 @@ public final class Visit {
   }
 
   /**
-   * Lets a checkout wait for its place when the whole request is here. Call {@link #leave} before
-   * the response is written, so that no slow client has a place.
+   * Reports that more of the request has arrived. If the request begins a sale and is complete,
+   * this method waits for a slot at the entrance. Call {@link #leave} before the response is
+   * written, so that a slow client cannot occupy a slot.
    *
-   * <p>A long checkout waits as soon as its length shows, so that its body takes no memory
-   * meanwhile. It then gives up its place, and continues in a {@link FairQueue}, where it keeps no
-   * short checkout out.
+   * <p>A sale with a long body waits earlier, as soon as the body is known to be long, so that the
+   * body takes no memory during the wait. When this sale gets its slot, it releases the slot at
+   * once. It later waits in a {@link FairQueue}, where it cannot crowd out sales with short bodies.
    *
    * @param bodyBytes the length of the body, as far as it is known
+   * @param whole whether the whole request has arrived
    */
   public void received(long bodyBytes, boolean whole) throws InterruptedException {
     boolean isLong = bodyBytes > MAX_BODY_BYTES;
@@ -103,7 +122,10 @@ public final class Visit {
     }
   }
 
-  /** Like {@link #leave} if the request has a place, which a response such as 100 must not keep. */
+  /**
+   * Releases the request's slot, if it has one, before an interim response such as 100 Continue is
+   * written. That write can block on a slow client.
+   */
   public void beforeInterimResponse() {
     if (stage == Stage.INSIDE) {
       leave();
@@ -118,9 +140,10 @@ public final class Visit {
   }
 
   /**
-   * The deadline of the request, whose wait at the entrance counts.
+   * Returns the deadline of the current request: the timeout, less the time for which the request
+   * has waited at the entrance.
    *
-   * @throws OverloadedException if the request has got no place
+   * @throws OverloadedException if the entrance has refused the request a slot
    */
   public Deadline deadline(Duration timeout) {
     if (stage == Stage.REFUSED) {
@@ -129,7 +152,10 @@ public final class Visit {
     return new Deadline(System.nanoTime() + timeout.toNanos() - waitedNanos, timeout);
   }
 
-  /** Whether this client has had its time, and should make room for a connection that waits. */
+  /**
+   * Returns whether this connection should be closed after the current response, to make room for a
+   * new connection that is waiting.
+   */
   public boolean shouldMakeRoom() {
     return !concludes
         && othersWait.getAsBoolean()
@@ -137,8 +163,9 @@ public final class Visit {
   }
 
   /**
-   * Notes a refusal that tells the client to wait, and returns how long to hold it back. A client
-   * that does not wait is thus refused about once a second, instead of thousands of times.
+   * Records a refusal that tells the client to retry later, and returns how long to delay that
+   * response. A client that ignores {@code Retry-After} is thus refused about once a second,
+   * instead of thousands of times.
    */
   public Duration refuse() {
     leave();
@@ -149,7 +176,10 @@ public final class Visit {
     return pause;
   }
 
-  /** Waits for work of this node, so that the wait does not count as one for the client. */
+  /**
+   * Waits for work that this node does for the connection, such as a step of the handshake. {@link
+   * #clientsPart} excludes this time, so that the client is not taken for slow.
+   */
   public <T> T await(Future<T> work) throws InterruptedException, ExecutionException {
     heldUp = true;
     try {
@@ -160,7 +190,10 @@ public final class Visit {
     }
   }
 
-  /** The part of a wait up to now that is the fault of the client. */
+  /**
+   * Returns how much of a wait that lasts until now was caused by the client. That is only the time
+   * since this node last made the connection wait, at the entrance or in {@link #await}.
+   */
   long clientsPart(long waitNanos) {
     return heldUp ? 0 : Math.min(waitNanos, clock.getAsLong() - heldUpUntil);
   }

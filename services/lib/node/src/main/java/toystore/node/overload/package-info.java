@@ -1,4 +1,7 @@
-/** Where a request waits or is refused under load (docs/internals/design/overload.md). */
+/**
+ * Overload control: the queues and limits at which requests wait or are refused under load
+ * (docs/internals/design/overload.md).
+ */
 @NullMarked
 package toystore.node.overload;
 

@@ -10,12 +10,13 @@ import java.util.function.Supplier;
 import toystore.internal.text.ProductName;
 
 /**
- * Logs a line for each step of a request, if the setting {@code logs.requests} is on. Under load,
- * it writes a burst of 500 lines and then 20 a second, and logs only the number of the others.
- * Thread-safe.
+ * Logs a line for each step of a request, if the setting {@code logs.requests} is on. The rate is
+ * limited to a burst of 500 lines and then 20 lines a second. Further lines are dropped, and only
+ * their number is logged. Thread-safe.
  *
- * <p>People pass logs on to others. So no caller may pass a token, a key, the code of a ticket, the
- * id of a checkout or a customer, nor a client's text that could be one of these.
+ * <p>Operators share log files with other people. So a line must never contain an access token, an
+ * idempotency key, the code of a ticket, the id of a checkout or of a customer, or any text from a
+ * client that could be one of these.
  */
 public final class RequestLog implements AutoCloseable {
   /** Logs nothing. */
@@ -31,7 +32,10 @@ public final class RequestLog implements AutoCloseable {
   private final Executor later;
   private final AtomicLong leftOut = new AtomicLong();
 
-  /** When the lines so far would have ended, if they had come at the permitted rate. */
+  /**
+   * The state of the rate limit: the time at which the lines so far would have ended if they had
+   * been written at exactly the permitted rate.
+   */
   private final AtomicLong paidUntil;
 
   /**
@@ -46,24 +50,28 @@ public final class RequestLog implements AutoCloseable {
     this.paidUntil = new AtomicLong(clock.getAsLong());
   }
 
-  /** Writes to the log of the node. */
+  /** Returns a request log that writes to the node's log file. */
   public static RequestLog ofNode() {
     System.Logger log = System.getLogger("toystore.requests");
     return to(line -> log.log(Level.INFO, line));
   }
 
-  /** Passes each line to a consumer. */
+  /** Returns a request log that passes each line to a consumer. */
   public static RequestLog to(Consumer<String> out) {
     return new RequestLog(true, out, System::nanoTime, RequestLog::afterDelay);
   }
 
-  /** A thread of a pool could belong to another node of this process, which has another log. */
+  /**
+   * Runs the task on a new thread after a delay. A new thread inherits the log file of the current
+   * node. A pooled thread could belong to another node in this process, and would write to that
+   * node's log file.
+   */
   private static void afterDelay(Runnable task) {
     Thread.startVirtualThread(() -> {
       try {
         Thread.sleep(COUNT_DELAY);
       } catch (InterruptedException _) {
-        // An early count is still right.
+        // Run the task early. The number of dropped lines that it logs is still correct.
       }
       task.run();
     });
@@ -73,7 +81,10 @@ public final class RequestLog implements AutoCloseable {
     return on;
   }
 
-  /** Logs a line. Only a line that is written is built, so the others cost almost nothing. */
+  /**
+   * Logs a line, unless the rate limit drops it. The supplier is called only if the line is
+   * written, so a dropped line costs almost nothing.
+   */
   public void write(Supplier<String> line) {
     if (!on) {
       return;
@@ -112,7 +123,7 @@ public final class RequestLog implements AutoCloseable {
     }
   }
 
-  /** Logs the last count. */
+  /** Logs the number of dropped lines that have not been reported yet. */
   @Override
   public void close() {
     writeCount();

@@ -1,4 +1,4 @@
-/** The lines in which a node tells what it has done for each request. */
+/** The optional log lines that report what a node has done for each request. */
 @NullMarked
 package toystore.node.requestlog;
 

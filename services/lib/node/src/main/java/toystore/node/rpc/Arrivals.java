@@ -10,21 +10,29 @@ import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When the requests of a message reached their front end. These times travel behind the {@link
- * CallStamp}, so that the leader's {@link RecentRefusals} can tell a late attempt from a new one.
+ * The times at which the clients' requests in one message to a leader arrived at their front end.
+ * In the message, these times come after the {@link CallStamp}. With them, the leader's {@link
+ * RecentRefusals} can distinguish a delayed attempt that began before a refusal from a new attempt
+ * that began after it.
  *
- * @param byKey at the front end, times of {@link System#nanoTime}; in a message, milliseconds of
- *     the leader's monotonic clock
+ * @param byKey the arrival time for each idempotency key. At the front end, these are values of
+ *     {@link System#nanoTime}. In a message, they are milliseconds on the leader's monotonic clock
  */
 public record Arrivals(Map<UUID, Long> byKey) {
-  /** Follows {@link CallStamp#PREFIX} in the path of a message that has arrivals. */
+  /**
+   * The part of a message's path that shows that the message contains arrival times. It comes
+   * directly after {@link CallStamp#PREFIX}.
+   */
   static final String PREFIX = "/arrived";
 
   static final Arrivals NONE = new Arrivals(Map.of());
 
   private static final ScopedValue<Arrivals> SENDING = ScopedValue.newInstance();
 
-  /** A request has arrived when its deadline began. Those without a key are left out. */
+  /**
+   * Returns the arrival times of the requests in a batch. The arrival time of a request is the time
+   * at which its deadline was set. Requests without an idempotency key are left out.
+   */
   public static <R> Arrivals of(List<DeadlineItem<R>> batch, Function<R, @Nullable UUID> keys) {
     Map<UUID, Long> byKey = new HashMap<>();
     for (DeadlineItem<R> each : batch) {
@@ -37,7 +45,10 @@ public record Arrivals(Map<UUID, Long> byKey) {
     return new Arrivals(byKey);
   }
 
-  /** Adds these times to the messages that this thread sends to a leader during the calls. */
+  /**
+   * Runs the given operation, and attaches these times to each message that this thread sends to a
+   * leader meanwhile.
+   */
   public <T, X extends Throwable> T sendWith(ScopedValue.CallableOp<T, X> calls) throws X {
     return ScopedValue.where(SENDING, this).call(calls);
   }
@@ -46,7 +57,9 @@ public record Arrivals(Map<UUID, Long> byKey) {
     return SENDING.orElse(NONE);
   }
 
-  /** Returns these times on the leader's clock, followed by the body. */
+  /**
+   * Encodes these times, converted to the leader's clock, and returns them with the body appended.
+   */
   byte[] before(byte[] body, LongUnaryOperator toLeaderMs) {
     ByteBuffer out =
         ByteBuffer.allocate(Integer.BYTES + 3 * Long.BYTES * byKey.size() + body.length);
@@ -58,7 +71,11 @@ public record Arrivals(Map<UUID, Long> byKey) {
     return out.put(body).array();
   }
 
-  /** Like {@link CallStamp#read}. */
+  /**
+   * Reads the arrival times, and leaves the body of the message in the buffer.
+   *
+   * @throws java.nio.BufferUnderflowException if the times are truncated
+   */
   static Arrivals read(ByteBuffer in) {
     Map<UUID, Long> byKey = new HashMap<>();
     for (int left = in.getInt(); left > 0; left--) {

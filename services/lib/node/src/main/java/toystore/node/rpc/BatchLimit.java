@@ -8,16 +8,22 @@ import org.jspecify.annotations.Nullable;
 import toystore.internal.time.Deadline;
 
 /**
- * The largest batch that is answered in time. On a starved machine, a full batch can take longer
- * than its clients wait. They would all repeat their requests, and fill the next batch, so that
- * nobody ever got an answer. So batches shrink, down to 32 requests, when one takes over half of
- * the deadline. Until they are quick again, the requests with the most time left go first. That
- * alone would starve a buyer who has already paid. So in batches of confirms, releases,
- * cancellations and admissions, the oldest requests get half of the room ({@link
- * Batcher.Send#servesOldest}). Not thread-safe.
+ * Adapts the maximum size of a batch so that batches are answered before their deadlines. On an
+ * overloaded machine, a full batch can take longer than its clients wait. These clients would all
+ * retry and fill the next batch, so that no client ever got an answer. The limit therefore shrinks,
+ * down to 32 requests, when a batch takes more than half of the time that its clients wait. Not
+ * thread-safe.
+ *
+ * <p>While the limit is reduced, the requests with the most time left are sent first. That rule
+ * alone would starve old requests, such as that of a buyer who has already paid. So in batches that
+ * confirm or release checkouts, cancel orders or admit tickets, half of each batch goes to the
+ * oldest requests ({@link Batcher.Send#servesOldest}).
  */
 final class BatchLimit<I> {
-  /** Most of the time of a smaller batch is its fixed cost. */
+  /**
+   * The lowest value of the limit. A smaller batch would hardly be faster, because most of its time
+   * is the fixed cost of a batch.
+   */
   private static final int SMALLEST = 32;
 
   private final int largest;
@@ -25,7 +31,9 @@ final class BatchLimit<I> {
   private int items;
 
   /**
-   * @param deadlines how long the client of an item waits; with null, the limit never changes
+   * Creates a limit that begins at the largest size.
+   *
+   * @param deadlines returns the deadline of an item's client; if null, the limit never changes
    */
   BatchLimit(int largest, @Nullable Function<I, Deadline> deadlines) {
     this.largest = largest;
@@ -37,7 +45,11 @@ final class BatchLimit<I> {
     return items;
   }
 
-  /** A batch may use half of its clients' time, because they also wait for the one before it. */
+  /**
+   * Adjusts the limit after a batch has ended. The limit shrinks if the batch took more than half
+   * of its clients' timeout or missed all their deadlines, and otherwise doubles. A batch may use
+   * only half of the timeout, because its clients have also waited for the previous batch.
+   */
   void batchTook(List<? extends PendingItem<I, ?>> batch, long nanos) {
     if (deadlines == null) {
       return;
@@ -51,15 +63,17 @@ final class BatchLimit<I> {
   }
 
   /**
-   * The order in which this many items should go, or null for that of their arrival. While batches
-   * are slow and too small for all, each would otherwise be sent when its time is nearly over.
+   * Returns the order in which the waiting items should be sent, or null for the order of arrival.
+   * If the limit is reduced and the waiting items do not fit into one batch, the items with the
+   * latest deadlines go first. In the order of arrival, every item would be sent only shortly
+   * before its deadline.
    */
   @Nullable Comparator<PendingItem<I, ?>> order(int waiting) {
     if (deadlines == null || items == largest || waiting <= items) {
       return null;
     }
     long now = System.nanoTime();
-    // Those whose time is over come first, so that the queue drops them.
+    // Items whose deadline has passed are sorted to the front, so that the queue drops them.
     return Comparator.<PendingItem<I, ?>, Boolean>comparing(
             each -> deadlines.apply(each.item()).nanoTime() - now > 0)
         .thenComparing(latestFirst(deadlines, now));

@@ -23,19 +23,29 @@ import toystore.node.overload.FairQueue;
  *       does not prefer large batches ({@link Batcher.Send#prefersLargeBatches}).
  * </ul>
  *
- * <p>Waiting up to 5 ms for the clients that were just answered gains a fifth with 16 connections.
- * Where batches are slow, the wait lasts up to 30 ms, and for purchases up to 90 ms. With a limit
- * of 30 ms, a deployed Ratis store on two cores splits 64 clients into two batches, and sells a
- * sixth less.
+ * <p>After a batch, the queue can wait for the next items of the clients that were just answered.
+ * With 16 connections, a wait of up to 5 ms raises the throughput by a fifth. If batches are slow,
+ * the wait lasts up to 30 ms, and for purchases up to 90 ms. With only 30 ms for purchases, a
+ * deployed Ratis store on two cores splits 64 clients into two batches, and its throughput falls by
+ * a sixth.
  */
 final class BatchQueue<I, O> {
-  /** After a smaller batch, the sender is not busy, so larger batches would gain nothing. */
+  /**
+   * The smallest batch after which the queue waits for further items. A smaller batch shows that
+   * the load is low, so larger batches would gain nothing.
+   */
   private static final int BUSY_BATCH = 4;
 
-  /** The largest factor by which slow batches lengthen the maximum delay, without the patience. */
+  /**
+   * The largest factor by which slow batches lengthen the maximum delay. {@link #PATIENCE} can
+   * multiply the result further.
+   */
   private static final int MAX_STRETCH = 6;
 
-  /** The factor by which both waits are longer after {@link #bePatientIfSlow}. */
+  /**
+   * The factor by which {@link #bePatientIfSlow} lengthens both the maximum delay and the wait for
+   * further items.
+   */
   private static final int PATIENCE = 3;
 
   private final BatchLimit<I> limit;
@@ -49,7 +59,10 @@ final class BatchQueue<I, O> {
   private long usualBatchNanos;
   private boolean patient;
 
-  /** The size for which the next batch waits, and the time at which this wait ends. */
+  /**
+   * The number of items for which the next batch waits. The wait ends at {@link
+   * #expectedUntilNanos}.
+   */
   private int expectedItems;
 
   private long expectedUntilNanos;
@@ -72,7 +85,8 @@ final class BatchQueue<I, O> {
   /**
    * Adds an item.
    *
-   * @return whether the item was added; false if too many items of about its size wait
+   * @return whether the item was added; false if too many items of a similar size are already
+   *     waiting
    */
   boolean offer(PendingItem<I, O> item, Cost cost) {
     return queue.offer(item, cost);
@@ -101,9 +115,10 @@ final class BatchQueue<I, O> {
   }
 
   /**
-   * Notes that the clients of a batch are about to get their answers. Most of them will soon submit
-   * their next item. The next batch therefore waits until it has three quarters of the sum of the
-   * answered and the waiting items, but at most for {@code waitNanos} and for the maximum delay.
+   * Records that the clients of a batch are about to get their answers. Most of them will soon
+   * submit their next item. The next batch therefore waits until its size is three quarters of the
+   * sum of the answered and the waiting items. It waits no longer than {@code waitNanos}, and no
+   * longer than the maximum delay. {@link #bePatientIfSlow} can raise both the size and the time.
    */
   void expectMore(int answered, long nowNanos, long waitNanos) {
     int sixteenths = patient ? 15 : 12;
@@ -113,16 +128,18 @@ final class BatchQueue<I, O> {
   }
 
   /**
-   * Notes how long a batch took. If batches are slow, their clients also return more slowly, and a
-   * short delay would split them into small batches. So the maximum delay grows with this time.
+   * Adds the duration of a batch to a moving average, with which the maximum delay grows. If
+   * batches are slow, their clients also submit their next items more slowly, and a short delay
+   * would split these items into small batches.
    */
   void batchTook(long nanos) {
     usualBatchNanos += (Math.min(nanos, MAX_STRETCH * baseDelayNanos) - usualBatchNanos) / 8;
   }
 
   /**
-   * If batches take half as long again as the shortest maximum delay, the next one waits longer,
-   * and for nearly all clients.
+   * Switches to longer waits if the average batch takes more than 1.5 times the configured maximum
+   * delay, and otherwise switches back. With longer waits, the next batch waits {@link #PATIENCE}
+   * times as long, and for 15/16 of the expected items instead of three quarters.
    */
   void bePatientIfSlow() {
     patient = 2 * usualBatchNanos > 3 * baseDelayNanos;
@@ -161,8 +178,9 @@ final class BatchQueue<I, O> {
   }
 
   /**
-   * Moves items from the queue to {@code batch} until the batch is full, by their number or by a
-   * {@link ByteBudget}. Items that no client waits for any more are moved to {@code unwanted}.
+   * Moves items from the queue to {@code batch} until the batch reaches its limit on the number of
+   * items or its {@link ByteBudget}. Items that no client waits for any more are moved to {@code
+   * unwanted}.
    *
    * @param servesOldest see {@link Batcher.Send#servesOldest}
    */
@@ -174,7 +192,8 @@ final class BatchQueue<I, O> {
       return;
     }
     if (servesOldest) {
-      // The newest items give the batch its deadline, so the leader has time for these too.
+      // Fill half of the batch with the oldest items. The leader has enough time for them too,
+      // because the whole batch gets the deadline of its newest item.
       fill(batch, limit.items() / 2, budget, unwanted);
     }
     queue.reorder(order);

@@ -24,8 +24,10 @@ import toystore.node.overload.Cost;
  * The lane waits until the queue contains as many items as the average batch in flight, but not
  * longer than {@link #MAX_DELAY}. Without this wait, many batches would contain only one item:
  * after a large batch, the next requests of its clients arrive one by one. {@link #sendAll} can
- * send several items without this wait. If the sender prefers large batches, the idle lane waits
- * for a full batch instead, but not longer than {@link #MAX_DELAY} or a usual batch takes.
+ * send several items without this wait.
+ *
+ * <p>If the sender prefers large batches, the idle lane waits for a full batch instead. This wait
+ * is limited to {@link #MAX_DELAY}, or to the usual duration of a batch if that is longer.
  *
  * @param <I> the type of an item
  * @param <O> the type of the answer to an item
@@ -40,33 +42,35 @@ public final class Batcher<I, O> implements AutoCloseable {
     List<O> send(List<I> items) throws Exception;
 
     /**
-     * What an item costs. Items with a cost are sent in the order of a {@link
-     * toystore.node.overload.FairQueue}, in batches that are bounded in bytes too.
+     * Returns the cost of an item. Items with a cost are sent in the order of a {@link
+     * toystore.node.overload.FairQueue}, and their batches are limited in bytes as well as in the
+     * number of items.
      */
     default Cost cost(I item) {
       return Cost.NONE;
     }
 
     /**
-     * Whether the oldest items get half of each batch while batches are slow. Otherwise new items
-     * can pass them until their time is over ({@link BatchLimit}).
+     * Returns whether half of each batch goes to the oldest items while batches are slow. If not,
+     * newer items can overtake an old item until its deadline has passed (see {@link BatchLimit}).
      */
     default boolean servesOldest() {
       return false;
     }
 
     /**
-     * Whether few large batches are better than short waits. If so, a busy batcher waits for the
-     * next items of the clients that it has just answered. A further lane then sends only a batch
-     * that is full or has waited for the maximum delay.
+     * Returns whether few large batches are more important than short waits. If so, a busy batcher
+     * waits for the next items of the clients that it has just answered. While a batch is in
+     * flight, another lane then sends a batch only if it is full or has waited for the maximum
+     * delay.
      */
     default boolean prefersLargeBatches() {
       return false;
     }
 
     /**
-     * How long a busy batcher that prefers large batches waits for the clients that it has just
-     * answered. The batcher never waits longer than its maximum delay.
+     * Returns how long a busy batcher that prefers large batches waits for the next items of the
+     * clients that it has just answered. The batcher never waits longer than its maximum delay.
      *
      * @param batchNanos how long the answered batch took
      * @return the time in nanoseconds
@@ -76,9 +80,9 @@ public final class Batcher<I, O> implements AutoCloseable {
     }
 
     /**
-     * Whether a batch that is slow costs about as much whatever its size. If so, a batcher that
-     * prefers large batches waits longer, and for nearly all answered clients, while batches are
-     * slow.
+     * Returns whether, when batches are slow, a small batch takes about as long as a large batch.
+     * If so, a batcher that prefers large batches waits longer while batches are slow, until nearly
+     * all clients of the last batch have submitted their next items.
      */
     default boolean hasHighFixedCostIfSlow() {
       return false;
@@ -88,8 +92,8 @@ public final class Batcher<I, O> implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(Batcher.class.getName());
 
   /**
-   * The maximum delay of a batch. Most batches are answered in a shorter time, and clients do not
-   * notice a delay of this length.
+   * The longest time for which an item waits for its batch to grow, unless batches are slow. Most
+   * batches are answered in a shorter time, and clients do not notice a delay of this length.
    */
   private static final Duration MAX_DELAY = Duration.ofMillis(5);
 
@@ -104,7 +108,9 @@ public final class Batcher<I, O> implements AutoCloseable {
   private int lanesStarted;
   private int lanesIdle;
 
-  /** Whether an idle lane waits with a timeout, and when this timeout ends. */
+  /**
+   * Whether an idle lane waits with a timeout. If so, the timeout ends at {@link #timeoutEndNanos}.
+   */
   private boolean timed;
 
   private long timeoutEndNanos;
@@ -118,8 +124,8 @@ public final class Batcher<I, O> implements AutoCloseable {
    *
    * @param name the prefix of the names of the lanes' threads
    * @param maxBatch maximum number of items in a batch
-   * @param maxQueued maximum number of waiting items of about one size; further items are refused
-   *     at once
+   * @param maxQueued maximum number of waiting items of a similar size; further items of that size
+   *     are refused at once
    * @param lanes maximum number of batches in flight. With one lane, no batch overtakes another
    *     one. With several lanes, a slow batch delays the batches after it only briefly
    */
@@ -138,7 +144,10 @@ public final class Batcher<I, O> implements AutoCloseable {
     this(name, new BatchLimit<>(maxBatch, null), maxQueued, lanes, MAX_DELAY, wanted, send);
   }
 
-  /** Creates a batcher for the requests of clients, whose batches shrink if they take too long. */
+  /**
+   * Creates a batcher for the requests of clients. Its batches shrink if they take too long for the
+   * deadlines of these clients.
+   */
   public static <R, O> Batcher<DeadlineItem<R>, O> shrinking(
       String name, int maxBatch, int maxQueued, int lanes, Send<DeadlineItem<R>, O> send) {
     BatchLimit<DeadlineItem<R>> limit = new BatchLimit<>(maxBatch, DeadlineItem::deadline);
@@ -319,7 +328,8 @@ public final class Batcher<I, O> implements AutoCloseable {
     List<PendingItem<I, O>> batch = new ArrayList<>();
     lock.lock();
     try {
-      // The unwanted items must fail now, although no other item may arrive for a long time.
+      // Also leave the loop if there are only unwanted items. Their futures must fail now, and the
+      // next wanted item may not arrive for a long time.
       while (batch.isEmpty() && unwanted.isEmpty()) {
         if (closed) {
           return null;

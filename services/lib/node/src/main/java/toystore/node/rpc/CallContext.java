@@ -12,17 +12,22 @@ import toystore.internal.http.ApiProblem;
 import toystore.node.overload.Bulkhead;
 
 /**
- * How a call has arrived: alone, or in a batch of reads, all of which share one context. A handler
- * is written for one request, and this class does what differs. Not thread-safe.
+ * The context in which the handler of a call runs. A call arrives either alone or in a batch of
+ * reads, and all reads of a batch share one context. Each handler is written for a single request,
+ * and this class hides the differences between the two cases. Not thread-safe.
  */
 public final class CallContext {
   /**
-   * The limit that a barrier gets in a batch. Without a leader, a read that needs no barrier is
-   * then answered before the front end gives the replica up. This time outlasts most elections.
+   * The timeout of a {@link Barrier} in a batch. If the group has no leader, the barrier fails
+   * after this time. The reads of the batch that need no barrier are then still answered before the
+   * front end gives up on this replica. Most elections take less than this time.
    */
   public static final Duration SHORT_WAIT = Duration.ofMillis(600);
 
-  /** Waits until this replica has everything that was committed when the wait began. */
+  /**
+   * A read barrier. It waits until this replica has applied all entries that were committed when
+   * the wait began, which makes a subsequent read linearizable.
+   */
   @FunctionalInterface
   public interface Barrier {
     void await(Duration timeout) throws Exception;
@@ -43,9 +48,11 @@ public final class CallContext {
   }
 
   /**
-   * The context of a call that has arrived alone.
+   * Returns the context for a call that has arrived alone.
    *
-   * @param certificate returns what this node has presented on the connection, or null
+   * @param onlyIfCheap whether the caller wants a costly read to be refused
+   * @param certificate returns the certificate that this node has presented on the connection, or
+   *     null
    */
   public static CallContext alone(
       boolean onlyIfCheap, Supplier<@Nullable X509Certificate> certificate) {
@@ -80,8 +87,8 @@ public final class CallContext {
   }
 
   /**
-   * Refuses a read that the caller wants only {@linkplain CallRequest#ifCheap if it is cheap}, if
-   * it is not.
+   * Refuses a costly read if the caller has asked for it {@linkplain CallRequest#ifCheap only if it
+   * is cheap}, or has sent it in a batch. The error contains the estimated cost.
    *
    * @param cost estimates the bytes that the read makes this replica read or write
    */
@@ -99,8 +106,9 @@ public final class CallContext {
   }
 
   /**
-   * Does the work of a single read in its turn. The reads of a batch need none: they are cheap, and
-   * a front end has only a few batches in flight.
+   * Runs the work of a read. A read that has arrived alone first waits for the bulkhead. The reads
+   * of a batch bypass the bulkhead, because they are cheap, and a front end has only a few batches
+   * in flight.
    */
   public <T> T inTurn(Bulkhead turns, Callable<T> work) throws Exception {
     return batch ? work.call() : turns.run(work);
@@ -111,7 +119,10 @@ public final class CallContext {
     return certificate.get();
   }
 
-  /** Sets what runs after the reply to a call over HTTP was sent. */
+  /**
+   * Sets an action that runs after the reply has been sent. The action runs only for a call over
+   * HTTP.
+   */
   public void afterReply(Runnable action) {
     afterReply = action;
   }

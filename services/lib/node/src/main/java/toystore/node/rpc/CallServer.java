@@ -24,12 +24,12 @@ import toystore.node.failure.ErrorResponses;
 import toystore.node.failure.MisdirectedException;
 
 /**
- * Serves the {@link Call}s of a node. It lets only the leader answer a call that is declared so,
- * and answers messages ({@link MessageFrames}), among them the batches of reads. {@code HttpCalls}
- * passes it the calls that arrive over HTTP.
+ * Serves the {@link Call}s of a node. If a call is declared as {@code LEADER_ONLY}, a node answers
+ * it only while it leads. Calls arrive as binary messages ({@link MessageFrames}), which include
+ * the batches of reads, or as HTTP requests, which {@code HttpCalls} passes to this class.
  */
 public final class CallServer {
-  /** The part of a member of a group that knows whether it leads. */
+  /** Gives access to the leadership of this member of a group. */
   public interface Leadership {
     /**
      * Does work that only the leader may do.
@@ -47,18 +47,27 @@ public final class CallServer {
   private @Nullable StampGuard guard;
   private @Nullable Leadership leadership;
 
-  /** Accepts messages with stamps, and the calls for a leader, as every member of a group does. */
+  /**
+   * Enables two features that every member of a group needs: the check of the {@link CallStamp}
+   * that limits when a message may take effect, and the calls that only a leader may answer.
+   */
   public void serveAsMember(StampGuard stamps, Leadership member) {
     guard = stamps;
     leadership = member;
   }
 
-  /** Refuses all messages of the nodes that a recovery has left behind. */
+  /**
+   * Refuses all messages from the given nodes. These are the nodes that {@code toyctl recover} has
+   * excluded when it recovered the store on another host.
+   */
   public void refuse(List<String> lostNodes) {
     lost = List.copyOf(lostNodes);
   }
 
-  /** Afterwards this object refers to no part of its node. */
+  /**
+   * Drops all references to the parts of the node, so that they can be garbage-collected after the
+   * node has stopped.
+   */
   public void forgetHandlers() {
     messages.clear();
     guard = null;
@@ -69,7 +78,11 @@ public final class CallServer {
     return lost.contains(node);
   }
 
-  /** Answers the messages of a call: the call itself if it is one, or its batches. */
+  /**
+   * Registers the handler of a call for messages. If the call is a message, this registers the call
+   * itself. If it is an HTTP read that can be batched, this registers the message that carries a
+   * batch of these reads.
+   */
   public <Q, A> void add(Served<Q, A> served) {
     Call<Q, A> call = served.call();
     if (call.transport() == Call.Transport.MESSAGE) {
@@ -93,7 +106,10 @@ public final class CallServer {
     return served.call().answer().write(member.ifLeading(work));
   }
 
-  /** Replies to as many reads of a batch as fit into one message, but at least to one. */
+  /**
+   * Answers the reads of a batch in order, until the replies fill one message. At least the first
+   * read is answered, and the remaining reads get no reply.
+   */
   private static <Q, A> List<NodeReply> replies(Served<Q, A> served, List<Q> requests)
       throws Exception {
     CallContext context = CallContext.ofBatch();

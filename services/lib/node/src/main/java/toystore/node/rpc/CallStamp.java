@@ -5,23 +5,25 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Says when a message to a leader may still take effect (docs/internals/design/purchase.md). {@link
+ * A header that limits when a message to a leader may take effect, so that a delayed message cannot
+ * take effect after its sender has given up on it (docs/internals/design/purchase.md). {@link
  * StampingCaller} puts the stamp before the body, and {@link StampGuard} enforces it.
  *
- * <p>An operator's requests to change members or to archive have no stamp.
+ * <p>An operator's requests to change members or to archive orders have no stamp.
  *
- * @param term a term in which the receiver has led
+ * @param term the only term in which the message may take effect; the receiver has reported that it
+ *     leads in this term
  * @param expiresMs the caller's deadline, as a time of the receiver's monotonic clock
- * @param caller a random number that tells the calling process from all others
- * @param number grows with each message of the caller
- * @param awaited the numbers of the caller's earlier messages whose answers it still awaits. It has
- *     given up all other earlier messages for good
+ * @param caller a random number that identifies the calling process
+ * @param number the sequence number of the message, which grows with each message of the caller
+ * @param awaited the numbers of the caller's earlier messages whose answers it still awaits. The
+ *     caller has permanently abandoned all other earlier messages that were not answered
  */
 record CallStamp(long term, long expiresMs, long caller, long number, List<Long> awaited) {
   /** The leader answers an empty message to this path with its {@link LeaderTime}. */
   static final String TERM_PATH = "/term";
 
-  /** Comes before the path of a message with a stamp. */
+  /** The prefix of the path of a message that has a stamp. */
   static final String PREFIX = "/stamped";
 
   /** The status for a message that was not executed because of its stamp. */
@@ -40,7 +42,7 @@ record CallStamp(long term, long expiresMs, long caller, long number, List<Long>
     }
   }
 
-  /** Returns this stamp, followed by the body. */
+  /** Encodes this stamp, and returns it with the body appended. */
   byte[] before(byte[] body) {
     ByteBuffer out = ByteBuffer.allocate((5 + awaited.size()) * Long.BYTES + body.length);
     out.putLong(term).putLong(expiresMs).putLong(caller).putLong(number).putLong(awaited.size());

@@ -8,9 +8,10 @@ import toystore.settings.StoreConfig;
 import toystore.settings.Topology;
 
 /**
- * The nodes of a group, as the settings of a {@link LeaderClient} name them.
+ * The nodes of a group to which a {@link LeaderClient} can send calls, as one version of the
+ * settings lists them.
  *
- * @param config the settings that name these nodes
+ * @param config the settings from which these nodes were taken
  * @param all the nodes with the most likely leader first
  */
 record GroupTargets(StoreConfig config, List<GroupTarget> all, Map<String, GroupTarget> byName) {
@@ -21,8 +22,8 @@ record GroupTargets(StoreConfig config, List<GroupTarget> all, Map<String, Group
   /**
    * Creates the targets for these nodes.
    *
-   * @param previous the targets for earlier settings, or null. Targets are compared by identity, so
-   *     a node that has not moved keeps its target
+   * @param previous the targets for earlier settings, or null. A node whose address has not changed
+   *     keeps its target object, because targets are compared by identity
    */
   static GroupTargets of(
       StoreConfig config, List<Topology.Node> nodes, @Nullable GroupTargets previous) {

@@ -22,8 +22,8 @@ import toystore.node.overload.MemoryBudget;
 import toystore.node.overload.SlowClientTimeout;
 
 /**
- * An incoming connection, whose first byte shows whether it carries HTTP or messages of another
- * node. Helidon handles HTTP, and this class answers messages.
+ * An incoming connection, whose first byte shows whether it carries HTTP or the binary messages of
+ * another node ({@link MessageFrames}). Helidon handles HTTP, and this class answers messages.
  */
 final class IncomingConnection implements ServerConnection, InterruptableTask<Void>, EndableWait {
   private static final byte[] PREAMBLE = MessageFrames.preamble();
@@ -75,7 +75,8 @@ final class IncomingConnection implements ServerConnection, InterruptableTask<Vo
     if (isHttp(firstByte())) {
       http.handle(limit);
     } else {
-      // Before the connection occupies one of the few platform threads.
+      // Check the sender first, so that a connection from anyone but a node cannot occupy one of
+      // the few platform threads.
       sender = requireNode();
       carriesMessages = true;
       threads.run(this::serve);
@@ -125,8 +126,9 @@ final class IncomingConnection implements ServerConnection, InterruptableTask<Vo
   }
 
   /**
-   * The role of the node on the other side, or null if the connection is not encrypted. Only nodes
-   * may send messages.
+   * Returns the role of the node on the other side, or null if the connection is not encrypted.
+   * Closes an encrypted connection if the other side is not a node, or if a recovery has excluded
+   * that node from the store.
    */
   private @Nullable PeerRole requireNode() {
     if (!context.isSecure()) {
@@ -181,8 +183,9 @@ final class IncomingConnection implements ServerConnection, InterruptableTask<Vo
   private synchronized void endWaiting() {
     waiting = null;
     if (closing) {
-      // close() may have interrupted this thread just after it had received a message. An
-      // interrupted thread would close the database file from which it reads the answer.
+      // Clear the interrupt, because close() may have interrupted this thread just after it had
+      // received a message. The thread next reads the answer from the H2 file, and an interrupted
+      // thread would close that file.
       var _ = Thread.interrupted();
     }
   }

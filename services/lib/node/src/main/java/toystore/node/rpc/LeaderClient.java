@@ -29,21 +29,31 @@ import toystore.settings.Topology;
  * <p>If the leader's process has ended, a connection to it is refused or reset. A node that no
  * longer leads responds with status 421 and the name of the new leader, if it knows this name. A
  * leader that hangs does not respond. After {@link #SILENCE_BEFORE_PROBE} without a response, the
- * client requests the status of the other nodes to find out whether another node leads.
+ * client starts a <em>probe</em>: it requests the status of the other nodes to find out whether
+ * another node leads.
  */
 public final class LeaderClient {
   private static final Duration SILENCE_BEFORE_PROBE = Duration.ofMillis(250);
 
-  /** An answer that is no older saves a probe. */
+  /**
+   * If the leader has answered a call within this time, {@link #stillReachesLeader} does not need
+   * to request its status.
+   */
   private static final Duration FRESH_ANSWER = Duration.ofMillis(500);
 
-  /** The time between two probes, which all waiting calls share. */
+  /**
+   * The minimum time between two probes. Only one probe runs at a time, and all waiting calls use
+   * its result.
+   */
   private static final Duration PROBE_PAUSE = Duration.ofMillis(40);
 
-  /** How often a waiting call looks at the result of the probes. */
+  /** The interval at which a waiting call checks whether a probe has found another leader. */
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(25);
 
-  /** A node has reported that it leads, in a search that began at this time. */
+  /**
+   * The result of a successful probe: the node that has reported that it leads, and the time at
+   * which the probe began.
+   */
   private record Sighting(GroupTarget leader, long askedNanos) {}
 
   private static final long FIRST_PAUSE_MS = 5;
@@ -59,7 +69,10 @@ public final class LeaderClient {
   private volatile GroupTargets group;
   private volatile @Nullable GroupTarget leader;
 
-  /** Whether the last {@link #findLeader} found none. Calls then probe after the first interval. */
+  /**
+   * Whether the last {@link #findLeader} found no leader. If so, a call starts a probe after only
+   * {@link #CHECK_INTERVAL} without a response.
+   */
   private volatile boolean searchFailed;
 
   // The leader in the last leaderChanged notification, and the leader in the last leaderReached
@@ -89,8 +102,9 @@ public final class LeaderClient {
   }
 
   /**
-   * Creates the client with which a node calls the leader of another group. Its messages have
-   * stamps, so none takes effect after the answer to its repetition.
+   * Creates the client with which a node calls the leader of another group. Each message gets a
+   * {@link CallStamp}, so that a delayed attempt cannot take effect after a retry of the same call
+   * has been answered.
    */
   public static LeaderClient of(
       NodeCaller caller, Supplier<StoreConfig> settings, Role role, LeaderObserver observer) {
@@ -110,7 +124,9 @@ public final class LeaderClient {
     this.group = GroupTargets.of(config, nodes.apply(config), null);
   }
 
-  @SuppressWarnings("ReferenceEquality") // changed settings are a new object; called frequently
+  // Compares references, which is cheap: this method is called often, and changed settings are
+  // always a new object.
+  @SuppressWarnings("ReferenceEquality")
   private GroupTargets group() {
     GroupTargets known = group;
     StoreConfig config = settings.get();
@@ -122,7 +138,10 @@ public final class LeaderClient {
     return changed;
   }
 
-  /** A deadline for a call that no client waits for. It is later while the machine is slow. */
+  /**
+   * Returns a deadline for a background call, which no client waits for. The timeout is {@code
+   * usual}, and grows up to {@code longest} while the machine is slow.
+   */
   public Deadline patientDeadline(Duration usual, Duration longest) {
     return Deadline.in(Collections.min(List.of(caller.patience().stretch(usual), longest)));
   }
@@ -144,7 +163,10 @@ public final class LeaderClient {
     return request.answerIn(exchange(request, deadline));
   }
 
-  /** Like {@link #ask}, but an error of the leader becomes the error for a client. */
+  /**
+   * Makes a call like {@link #ask}, but converts an error from the leader to the {@link
+   * ApiException} that the store's HTTP client should receive.
+   */
   public <A> A askForClient(CallRequest<?, A> request, Deadline deadline) throws IOException {
     return request.answerForClient(exchange(request, deadline));
   }
@@ -230,7 +252,11 @@ public final class LeaderClient {
     }
   }
 
-  /** Whether a call continues to wait for a silent node, because no other node is seen to lead. */
+  /**
+   * Returns whether a call should keep waiting for a node that has not responded. Returns false if
+   * a probe that began after the call was sent has found another leader. Starts a probe if one is
+   * due.
+   */
   private boolean keepWaiting(GroupTarget silent, long sentNanos) {
     Sighting seen = sighting;
     if (seen != null && seen.askedNanos() - sentNanos > 0 && !seen.leader().equals(silent)) {
@@ -238,8 +264,9 @@ public final class LeaderClient {
     }
     boolean due = searchFailed || System.nanoTime() - sentNanos >= SILENCE_BEFORE_PROBE.toNanos();
     if (due && probing.compareAndSet(false, true)) {
-      // On the caller's thread, a probe of a silent follower would delay the leader's response.
-      // On a virtual thread, it would wait behind the buyers of a rush.
+      // Probe on a new platform thread. On the caller's thread, a follower that does not answer the
+      // probe would delay the leader's response. A virtual thread would queue behind the requests
+      // of buyers under peak load.
       try {
         Thread.ofPlatform().daemon().name("leader-probe").start(() -> probeOthers(silent));
       } catch (OutOfMemoryError _) {
@@ -252,7 +279,8 @@ public final class LeaderClient {
   private void probeOthers(GroupTarget silent) {
     try {
       var _ = search(silent);
-      // On a slow machine every call is late, and frequent probes would make it slower.
+      // Pause longer while the machine is slow. Every call is then slow enough to start a probe,
+      // and frequent probes would add to the load.
       Thread.sleep(PROBE_PAUSE.plusNanos(caller.patience().extraNanos() / 4));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -261,7 +289,10 @@ public final class LeaderClient {
     }
   }
 
-  /** See {@link LeaderProbe#find}. The result becomes the known leader. */
+  /**
+   * Runs a probe (see {@link LeaderProbe#find}), and remembers the leader that it finds. Returns
+   * that leader, or null.
+   */
   private @Nullable GroupTarget search(@Nullable GroupTarget except) throws InterruptedException {
     long askedNanos = System.nanoTime();
     GroupTarget found = new LeaderProbe(caller, group().all()).find(except);
@@ -312,8 +343,10 @@ public final class LeaderClient {
   }
 
   /**
-   * Whether the leader still serves this node. Unlike {@link #findLeader}, this waits for a leader
-   * that is merely slow. One whose process has ended is noticed at once.
+   * Returns whether this node can still reach a leader. Unlike {@link #findLeader}, this method
+   * waits for the given time for the known leader, so a leader that is merely slow is still
+   * reachable. If the leader's process has ended, the request fails at once, and this method
+   * searches for a new leader.
    */
   public boolean stillReachesLeader(Duration patience) throws InterruptedException {
     if (System.nanoTime() - answeredNanos < FRESH_ANSWER.toNanos()) {
@@ -326,12 +359,18 @@ public final class LeaderClient {
         || findLeader();
   }
 
-  /** Whether the leader has answered a call within this time, and the last search found one. */
+  /**
+   * Returns whether a leader is known and has answered a call within the given time. Returns false
+   * if the last {@link #findLeader} found no leader.
+   */
   public boolean hasAnsweredWithin(Duration time) {
     return !searchFailed && leader != null && System.nanoTime() - answeredNanos < time.toNanos();
   }
 
-  /** Like {@link #findLeader}, but asks the others only if the known leader does not confirm. */
+  /**
+   * Returns whether a node reports that it leads and is ready, like {@link #findLeader}. Asks the
+   * known leader first, and asks all nodes only if that node does not confirm that it leads.
+   */
   public boolean leaderAnswers() throws InterruptedException {
     GroupTarget known = leader;
     if (searchFailed

@@ -55,8 +55,9 @@ record LeaderProbe(NodeCaller caller, List<GroupTarget> targets) {
   }
 
   /**
-   * Whether one node reports within this time and the extra time that it leads and is ready. The
-   * calling thread asks itself, so that the question waits behind no virtual threads.
+   * Returns whether the given node reports that it leads and is ready. The timeout is extended
+   * while the machine is slow. The calling thread sends the request itself, so that the request
+   * does not queue behind virtual threads.
    */
   static boolean confirms(NodeCaller caller, GroupTarget target, Duration timeout)
       throws InterruptedException {
@@ -73,7 +74,7 @@ record LeaderProbe(NodeCaller caller, List<GroupTarget> targets) {
     }
   }
 
-  /** A node that does not tell its status does not count as the leader. */
+  /** The result of the request to one node. If the request has failed, {@code leads} is false. */
   private record Answer(GroupTarget from, boolean leads) {}
 
   private static boolean leads(NodeStatus status) {

@@ -12,7 +12,7 @@ import toystore.internal.message.MessageFrames;
  * MessageFrames}). Platform threads serve the connections for messages.
  *
  * <p>Connections for messages are few and long-lived, and each purchase uses three of them. When a
- * virtual thread waits for a request, for the log or for another node, a poller thread and a
+ * virtual thread waits for a request, for the Raft log or for another node, a poller thread and a
  * carrier thread must run before the virtual thread continues. The kernel wakes a platform thread
  * directly. There can be thousands of HTTP connections, so virtual threads serve them.
  */

@@ -16,20 +16,31 @@ import org.jspecify.annotations.Nullable;
 import toystore.internal.message.MessageCodec;
 
 /**
- * Keeps a leader from executing an attempt after it has refused a repetition that came through
- * another front end (docs/internals/design/purchase.md). An attempt that already waited in its
- * front end when the repetition reached the leader gets the same refusal. That answer was true
- * while it waited. A later attempt is decided anew, because a refusal does not use up a key.
+ * Prevents a leader from executing a delayed attempt of a request after it has refused a retry of
+ * the same request (docs/internals/design/purchase.md). This can happen if the first attempt waits
+ * in one front end while the client retries through another front end.
  *
- * <p>A refusal counts only in its term, since another leader may have executed the request.
+ * <p>If an attempt had already arrived at its front end when the refused retry reached the leader,
+ * the attempt gets the same refusal. That answer is correct, because it was true at some time while
+ * the attempt was in progress. An attempt that arrived later is decided anew, because an
+ * idempotency key can be used again after a refusal.
  *
- * @param <R> a request, which equals its repetitions
+ * <p>A refusal is reused only in the term in which it was given, because another leader may have
+ * executed the request since then.
+ *
+ * @param <R> the type of a request; all attempts of one request must be equal
  */
 public final class RecentRefusals<R, A> {
-  /** The reason why an attempt stays undecided while another message has the same request. */
+  /**
+   * The reason that an attempt gets when it is not decided, because an equal request from another
+   * message is still being processed.
+   */
   public static final String IN_PROGRESS = "an equal request is in progress";
 
-  /** Enough for several thousand ordinary refusals. The oldest ones make room. */
+  /**
+   * The maximum heap, in bytes, for remembered refusals. This is enough for several thousand
+   * ordinary refusals. Beyond it, the oldest refusals are evicted.
+   */
   private static final int MAX_BYTES = 4 << 20;
 
   /** Returns one answer for each request. */
@@ -50,8 +61,11 @@ public final class RecentRefusals<R, A> {
   private long bytes;
 
   /**
-   * @param keys as for {@link Arrivals#of}
-   * @param undecided the answer after which a front end tries again
+   * Creates an object that remembers no refusals yet.
+   *
+   * @param keys returns the idempotency key of a request, or null if the request has no key
+   * @param refuses whether an answer is a refusal
+   * @param undecided the answer that makes a front end retry the request
    */
   public RecentRefusals(Function<R, @Nullable UUID> keys, Predicate<A> refuses, A undecided) {
     this.keys = keys;
@@ -59,7 +73,10 @@ public final class RecentRefusals<R, A> {
     this.undecided = undecided;
   }
 
-  /** Answers the requests of the message that this thread has received. */
+  /**
+   * Answers the requests of the message that this thread is processing. Passes a request to {@code
+   * service} unless a remembered refusal applies to it or an equal request is in progress.
+   */
   public List<A> decide(List<R> requests, Decision<R, A> service) throws Exception {
     StampGuard.Receipt receipt = StampGuard.receipt();
     if (receipt == null || requests.stream().allMatch(request -> keys.apply(request) == null)) {
@@ -84,7 +101,11 @@ public final class RecentRefusals<R, A> {
     }
   }
 
-  /** Returns the answers that need no decision, and adds the other keyed requests to own. */
+  /**
+   * Returns the answers that are known without a decision: a remembered refusal, or {@code
+   * undecided} if an equal request is in progress. Marks each other request that has an idempotency
+   * key as in progress, and adds it to {@code own}.
+   */
   private synchronized Map<R, A> begin(List<R> requests, StampGuard.Receipt receipt, Set<R> own) {
     Map<R, A> known = new HashMap<>();
     for (R request : requests) {
@@ -98,7 +119,8 @@ public final class RecentRefusals<R, A> {
         known.put(request, earlier.answer());
       } else if (inProgress.add(request)) {
         own.add(request);
-        // This attempt may succeed, even if its answer is lost.
+        // Forget an earlier refusal before the decision. This attempt may take effect even if its
+        // answer is lost, and the refusal would then be wrong.
         forget(request);
       } else {
         known.put(request, undecided);
@@ -107,7 +129,10 @@ public final class RecentRefusals<R, A> {
     return known;
   }
 
-  /** A request that a batch has twice is refused only if both answers say so. */
+  /**
+   * Returns the refusals to remember from the answers to a batch. If a request occurs twice in the
+   * batch, it is included only if both answers are refusals.
+   */
   private Map<R, Refused<A>> refusalsAmong(
       List<R> requests, List<A> answers, StampGuard.Receipt receipt) {
     Map<R, Refused<A>> refused = new HashMap<>();
@@ -128,7 +153,10 @@ public final class RecentRefusals<R, A> {
     return refused;
   }
 
-  /** An estimate: objects are several times larger than their encoding. */
+  /**
+   * Estimates the heap that a request or an answer occupies. Objects are several times larger than
+   * their CBOR encoding.
+   */
   private static int heapBytes(Object message) {
     return 6 * MessageCodec.toCbor(message).length;
   }

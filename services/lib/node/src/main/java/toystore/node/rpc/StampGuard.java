@@ -24,16 +24,20 @@ import toystore.internal.message.NodeReply;
 import toystore.node.metrics.Meters;
 
 /**
- * Enforces the {@link CallStamp}s of messages at a member of a group. A message is executed at most
- * once. It can add entries to the log only in the term of its stamp, before its caller's deadline,
- * and until a later message shows that the caller has given it up.
+ * Enforces the {@link CallStamp}s of messages at a member of a group. A message with a stamp is
+ * executed at most once. It can add entries to the Raft log only in the term of its stamp, only
+ * before its caller's deadline, and only until a later message shows that the caller has abandoned
+ * it.
  *
- * <p>A handler can wait for seconds before it submits a command, so the check on arrival is not
- * enough. The service therefore uses this object as its log, and a handler submits on its own
- * thread.
+ * <p>A handler can wait for seconds before it submits a command, so a check on arrival is not
+ * enough. This class therefore wraps the Raft log, and checks the stamp again at each submission.
+ * The service must submit through this object, on the thread that handles the message.
  */
 public final class StampGuard implements ForwardingLog {
-  /** In which term and when a message was received, and when its requests reached the sender. */
+  /**
+   * The term and the time at which this member received a message, and the times at which the
+   * requests in the message arrived at the front end that sent it.
+   */
   record Receipt(long term, long timeMs, Arrivals arrivals) {}
 
   private static final ScopedValue<Receipt> RECEIPT = ScopedValue.newInstance();
@@ -46,7 +50,7 @@ public final class StampGuard implements ForwardingLog {
   /** The message that this thread answers. */
   private final ScopedValue<Call> answering = ScopedValue.newInstance();
 
-  // The callers of one term. Guarded by this.
+  // The state of each calling process in the current term. Guarded by this.
   private final Map<Long, Caller> callers = new HashMap<>();
   private long termOfCallers = -1;
 
@@ -75,9 +79,10 @@ public final class StampGuard implements ForwardingLog {
   }
 
   /**
-   * Answers a message. One without a stamp is always executed.
+   * Answers a message. A message with an outdated stamp is refused, and a message without a stamp
+   * is always executed.
    *
-   * @param execute answers a message without a stamp
+   * @param execute executes the message, after any stamp has been removed from it
    */
   NodeReply answer(
       MessageFrames.Request request, Function<MessageFrames.Request, NodeReply> execute) {
@@ -114,14 +119,18 @@ public final class StampGuard implements ForwardingLog {
         .call(() -> execute.apply(inner));
   }
 
-  /** That of the message that this thread answers, or null if it has no stamp. */
+  /**
+   * Returns the receipt of the message that this thread is answering, or null if that message has
+   * no stamp.
+   */
   static @Nullable Receipt receipt() {
     return RECEIPT.isBound() ? RECEIPT.get() : null;
   }
 
   private NodeReply time() {
-    // In the other sequence, the term could be one that this member has yet to win. A message with
-    // that term could take effect after a refusal by the present leader.
+    // Read the term before checking the leadership. In the opposite order, this member could report
+    // a newer term that it has not won yet. A message stamped with that term could take effect
+    // later, after the present leader has refused a retry of the message.
     long term = log.status().term();
     if (log.leads()) {
       return new NodeReply(200, new CallStamp.LeaderTime(term, nowMs()).encode(), null);
@@ -135,7 +144,10 @@ public final class StampGuard implements ForwardingLog {
     return NANOSECONDS.toMillis(nanos.getAsLong());
   }
 
-  /** Returns null if the stamp is for another term. */
+  /**
+   * Returns the state of the process that has sent this stamp, or null if the stamp is not for the
+   * current term.
+   */
   private synchronized @Nullable Caller caller(CallStamp stamp) {
     long term = log.status().term();
     if (term != termOfCallers) {
@@ -145,13 +157,21 @@ public final class StampGuard implements ForwardingLog {
     return stamp.term() == term ? callers.computeIfAbsent(stamp.caller(), _ -> new Caller()) : null;
   }
 
-  /** What the newest message of one caller has said about its others. */
+  /**
+   * The state of one calling process: the messages whose answers it still awaits, according to its
+   * newest stamp, and the messages among them that have been admitted.
+   */
   private static final class Caller {
     private final Set<Long> awaited = new HashSet<>();
     private final Map<Long, Call> admitted = new HashMap<>();
     private long newest;
 
-    /** When this method returns, no message that the caller has given up can submit a command. */
+    /**
+     * Returns whether a message may be executed: the caller still awaits it, and it was not
+     * admitted before. If this is the caller's newest message, first revokes the earlier messages
+     * that the caller has abandoned. When this method returns, those messages cannot submit a
+     * command any more.
+     */
     synchronized boolean admits(Call call) {
       long number = call.stamp.number();
       if (number > newest) {
@@ -168,7 +188,10 @@ public final class StampGuard implements ForwardingLog {
     }
   }
 
-  /** A message that has arrived. */
+  /**
+   * A message with a stamp that has arrived at this member. It may submit commands until it expires
+   * or is revoked.
+   */
   private final class Call {
     final CallStamp stamp;
     private boolean revoked;
@@ -181,7 +204,10 @@ public final class StampGuard implements ForwardingLog {
       return nowMs() > stamp.expiresMs();
     }
 
-    /** Waits for a submission in progress, so that its entry precedes those of a repetition. */
+    /**
+     * Prevents further submissions of this message. If a submission is in progress, this method
+     * waits for it, so that its entry precedes the entries of a retry in the Raft log.
+     */
     synchronized void revoke() {
       revoked = true;
     }

@@ -23,24 +23,37 @@ import toystore.runtime.call.NodeCaller;
 import toystore.runtime.call.SilentNodePolicy;
 
 /**
- * Gives each message of a {@link LeaderClient} a {@link CallStamp}, so that a message that the
- * client has given up cannot take effect after the answer to its repetition. Closing the socket
- * would not ensure this: TCP still delivers what was written to it.
+ * Adds a {@link CallStamp} to each message of a {@link LeaderClient}, so that a message that the
+ * client has abandoned cannot take effect after a retry has been answered. Closing the socket would
+ * not ensure this, because TCP still delivers the bytes that were written to it. To build stamps,
+ * this class first asks the leader for its term and the time on its clock.
  */
 public final class StampingCaller implements NodeCaller {
-  /** After this time a leader is asked again, so that the drift of two clocks stays small. */
+  /**
+   * How long a reading of the leader's clock is used. The leader is then asked again, so that the
+   * drift between its clock and the local clock stays small.
+   */
   private static final Duration TIME_LASTS = Duration.ofSeconds(10);
 
-  /** An answer that took longer says too little about the leader's clock to date arrivals. */
+  /**
+   * The longest round trip for a precise reading of the leader's clock. A slower reading is too
+   * imprecise for converting the arrival times of requests ({@link Arrivals}) to that clock.
+   */
   private static final Duration PROMPT = Duration.ofMillis(50);
 
-  /** Covers rounding, and the drift of two clocks during {@link #TIME_LASTS}. */
+  /**
+   * The margin that is added to each converted arrival time. It covers rounding, and the drift
+   * between the two clocks during {@link #TIME_LASTS}.
+   */
   private static final long DRIFT_MS = 10;
 
   /**
-   * What a node has said about itself.
+   * The term and the clock reading that a leader has reported.
    *
-   * @param vague whether the answer was slow, and the question is worth one repetition
+   * @param askedNanos the local time at which the request for the reading was sent
+   * @param nanos the local time at which the answer arrived
+   * @param vague whether the answer was slow. If so, the leader is asked once more before arrival
+   *     times are converted
    */
   private record Heard(CallStamp.LeaderTime time, long askedNanos, long nanos, boolean vague) {
     boolean lastsAt(long nowNanos) {
@@ -71,7 +84,10 @@ public final class StampingCaller implements NodeCaller {
     return caller.patience();
   }
 
-  /** Only for GET requests, which change nothing and need no stamp. */
+  /**
+   * Sends a GET request, which changes nothing and so needs no stamp. A message with a body must
+   * use {@link #send}.
+   */
   @Override
   public CompletableFuture<NodeReply> call(String url, byte @Nullable [] body, Duration timeout) {
     if (body != null) {
@@ -115,14 +131,17 @@ public final class StampingCaller implements NodeCaller {
           heardFrom.remove(node, heard);
           continue;
         }
-        // The leader read its clock after the question, so no request seems older than it is.
+        // Convert the arrival times to the leader's clock. The leader read its clock after
+        // askedNanos, so a converted time is never too early, and no request seems older than it
+        // is.
         long askedNanos = heard.askedNanos();
         path = Arrivals.PREFIX + path;
         content =
             arrivals.before(
                 body, at -> time.clockMs() + NANOSECONDS.toMillis(at - askedNanos) + DRIFT_MS);
       }
-      // The leader read its clock before its answer arrived, so this time is never too late.
+      // Convert the deadline to the leader's clock. The leader read its clock before its answer
+      // arrived here, so the converted deadline is never later than the real one.
       long expiresMs = time.clockMs() + NANOSECONDS.toMillis(endNanos - heard.nanos());
       CallStamp stamp = await(time.term(), expiresMs);
       NodeReply reply;

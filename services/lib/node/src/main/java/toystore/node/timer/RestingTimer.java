@@ -9,18 +9,23 @@ import toystore.db.log.threads.PeriodicTask;
 
 /**
  * Repeats a task on a thread of its own: often while the task has work, and rarely while it has
- * none. Each wake-up of a thread costs about 0.1 ms of CPU time, even if the thread does nothing.
+ * none. The long interval is called a rest. It saves CPU time, because each wake-up of a thread
+ * costs about 0.1 ms, even if the thread does nothing.
  *
- * <p>The timer never interrupts its thread, so the task may use H2.
+ * <p>The timer never interrupts its thread. The task may therefore use H2, whose file would be
+ * closed by an interrupt.
  */
 public final class RestingTimer implements AutoCloseable {
-  /** Work comes in bursts, so the timer rests only after this number of runs without any. */
+  /**
+   * The number of consecutive runs without work after which the timer begins to rest. It does not
+   * rest at once, because work comes in bursts.
+   */
   public static final int RUNS_BEFORE_REST = 10;
 
   /** The work of a timer. */
   @FunctionalInterface
   public interface Task {
-    /** Runs once, and returns whether there was work, or whether work is waiting. */
+    /** Runs the task once. Returns true if this run had work to do, or if more work is waiting. */
     boolean run();
   }
 
@@ -64,7 +69,8 @@ public final class RestingTimer implements AutoCloseable {
       if (runsLeft == 0 && wakeUps.tryAcquire(rest.toNanos(), TimeUnit.NANOSECONDS)) {
         runsLeft = RUNS_BEFORE_REST;
       }
-      // This wait also follows a wake-up, so that one run serves the work of a whole period.
+      // Wait for one period even after wake() has ended a rest, so that one run handles all the
+      // work that arrives in this period.
       if (closed.await(runsLeft == 0 ? 0 : period.toNanos(), TimeUnit.NANOSECONDS)) {
         return;
       }

@@ -30,7 +30,10 @@ public final class CheckedHttpSelector implements ServerConnectionSelector {
     this.clients = clients;
   }
 
-  /** Switches off the checks that {@link RequestHead} has already made. */
+  /**
+   * Returns the configuration of Helidon's HTTP/1.1 parser. It switches off the checks that {@link
+   * RequestHead} has already made.
+   */
   private static Http1Config config() {
     return Http1Config.builder()
         .name("http_1_1")
@@ -40,7 +43,8 @@ public final class CheckedHttpSelector implements ServerConnectionSelector {
         .validatePath(false)
         .validatePrologue(false)
         .validateRequestHeaders(false)
-        // Otherwise Helidon would neither read nor skip the body if a route does not read it.
+        // Send "100 Continue" at once. Otherwise, if a route does not read the body, Helidon would
+        // neither read nor skip that body.
         .continueImmediately(true)
         .log(log -> log.sendLog(false).receiveLog(false))
         .build();

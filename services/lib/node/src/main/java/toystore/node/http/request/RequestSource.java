@@ -181,7 +181,8 @@ final class RequestSource implements Supplier<byte @Nullable []> {
    * threads. So a connection must sometimes skip the yield, read at once and block. Otherwise, busy
    * connections could keep purchases waiting without limit.
    */
-  @SuppressWarnings("ThreadPriorityCheck") // only the speed depends on the scheduler
+  // The yield affects only the speed. Correctness does not depend on the scheduler.
+  @SuppressWarnings("ThreadPriorityCheck")
   private void yieldAfterQuery() {
     if (queries % YIELD_CYCLE != 0) {
       Thread.yield();
