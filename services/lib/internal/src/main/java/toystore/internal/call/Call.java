@@ -24,13 +24,15 @@ import toystore.internal.message.NodeReply;
  * OrderHistory history = caller.ask(url, HISTORY.with(new OrderNumber(7)), timeout);
  * }</pre>
  *
- * <p>Each call must be safe to repeat, because a node may have executed one whose answer was lost.
- * Running nodes of the release before must understand its path and its bytes.
+ * <p>Each call must be safe to repeat, because a node may have executed a call whose answer was
+ * lost. During an upgrade, nodes of the previous release must still understand the path and the
+ * encoding of the call.
  *
- * @param <Q> the request
- * @param <A> the answer
- * @param path can have {@linkplain Parameters parameters}, as in {@code /log/{number}}. A fixed
- *     query, as in {@code /log?view=stored}, tells this call from another one with the same path
+ * @param <Q> the type of the request
+ * @param <A> the type of the answer
+ * @param path the path of the call. It can have {@linkplain Parameters parameters}, as in {@code
+ *     /log/{number}}. A fixed query, as in {@code /log?view=stored}, distinguishes this call from
+ *     another call with the same path
  * @param callers the roles whose certificates may make this call
  */
 public record Call<Q, A>(
@@ -41,7 +43,7 @@ public record Call<Q, A>(
     Set<PeerRole> callers,
     Set<Option> options) {
 
-  /** How a call travels. */
+  /** The protocol by which a call is sent. */
   public enum Transport {
     /** A {@linkplain MessageFrames message}, which costs a node much less than HTTP does. */
     MESSAGE,
@@ -50,30 +52,39 @@ public record Call<Q, A>(
   }
 
   public enum Option {
-    /** Only the leader of the group answers. Another member names the leader, with status 421. */
+    /**
+     * Only the leader of the group answers. Any other member replies with status 421 and the name
+     * of the leader.
+     */
     LEADER_ONLY,
-    /** A front end can send many of these reads in one message ({@link #batch}). */
+    /**
+     * The call is a read, and a front end can send many requests for it in one message ({@link
+     * #batch}).
+     */
     BATCHED,
-    /** The node answers at its observe port. */
+    /** The node answers at its observe port, where it also serves its metrics and its health. */
     OBSERVE_PORT
   }
 
-  /** Whether the request is the body of a call, or the parameters of its address. */
+  /** The form in which a request is sent: as the body of the call, or as parameters in its URL. */
   public sealed interface RequestForm<Q> permits Encoding, Parameters {}
 
-  /** The request of a call that needs none. */
+  /** The empty request, for a call that needs no input. */
   public record Nothing() {}
 
   public static final Nothing NOTHING = new Nothing();
 
-  /** A message in CBOR, which only nodes with one role may send. */
+  /**
+   * Declares a call that is sent as a CBOR message. Only nodes with the role {@code caller} may
+   * make it.
+   */
   public static <Q, A> Call<Q, A> message(
       String path, Class<Q> request, Class<A> answer, PeerRole caller, Option... options) {
     return new Call<>(
         Transport.MESSAGE, path, cbor(request), cbor(answer), Set.of(caller), Set.of(options));
   }
 
-  /** A read over HTTP, which nodes and operators may make. */
+  /** Declares a read over HTTP, which all nodes and operators may make. */
   public static <Q extends Record, A> Call<Q, A> get(
       String path, Class<Q> request, Encoding<A> answer, Option... options) {
     Set<PeerRole> callers = Set.of(CATALOG, ORDER, FRONTEND, OPERATOR);
@@ -85,7 +96,7 @@ public record Call<Q, A>(
     return get(path, Nothing.class, answer, options);
   }
 
-  /** A change over HTTP, which only operators may make. The request is in the address. */
+  /** Declares a change over HTTP, which only operators may make. The request is sent in the URL. */
   public static <Q extends Record, A> Call<Q, A> post(
       String path, Class<Q> request, Encoding<A> answer, Option... options) {
     return post(path, new Parameters<>(request), answer, options);
@@ -97,14 +108,14 @@ public record Call<Q, A>(
   }
 
   /**
-   * The same call for other roles. Any node may make a GET, so there this only decides whether
-   * operators may make it.
+   * Returns a copy of this call that only the given roles may make. Every node may always make a
+   * GET, so for a GET the roles only decide whether operators may make it.
    */
   public Call<Q, A> onlyFor(PeerRole... roles) {
     return new Call<>(transport, path, request, answer, Set.of(roles), options);
   }
 
-  /** The same call at another path. */
+  /** Returns a copy of this call with another path. */
   public Call<Q, A> at(String otherPath) {
     return new Call<>(transport, otherPath, request, answer, callers, options);
   }
@@ -113,15 +124,16 @@ public record Call<Q, A>(
     return options.contains(option);
   }
 
-  /** This call with one request, ready to be sent. */
+  /** Combines this call with one request, ready to be sent. */
   public CallRequest<Q, A> with(Q value) {
     return new CallRequest<>(this, value, false);
   }
 
   /**
-   * The message that carries several requests of this read. The node replies to each as it would to
-   * a single {@linkplain CallRequest#ifCheap cheap} one. If the replies do not fit into one
-   * message, it replies only to the first requests.
+   * Returns the call that carries several requests for this read in one message. The node replies
+   * to each request as if it had been sent alone with {@link CallRequest#ifCheap}, so it refuses
+   * expensive reads. If the replies do not all fit into one message, the node replies only to the
+   * first requests.
    */
   public Call<List<Q>, List<NodeReply>> batch() {
     if (!has(Option.BATCHED) || !(request instanceof Parameters<Q>(Class<Q> type))) {

@@ -7,27 +7,31 @@ import toystore.internal.http.ApiPaths;
 import toystore.internal.message.NodeReply;
 
 /**
- * A {@link Call} with its request. Whoever sends it takes the address and the body from here, and
- * lets it read the reply.
+ * A {@link Call} together with one request. It gives the sender the address and the body to send,
+ * and it decodes the reply.
  *
  * @param onlyIfCheap see {@link #ifCheap}
  */
 public record CallRequest<Q, A>(Call<Q, A> call, Q value, boolean onlyIfCheap) {
-  /** The parameter of a read that a replica answers only if it is cheap. */
+  /** The query parameter that asks a replica to answer a read only if the read is cheap. */
   public static final String IF_CHEAP = "if_cheap";
 
-  /** The status for such a read if it is not cheap. The error names its cost as "requested". */
+  /**
+   * The status with which a replica refuses a read with {@link #IF_CHEAP} that is too expensive.
+   * The field "requested" of the error contains the cost of the read in bytes.
+   */
   public static final int TOO_COSTLY = 413;
 
   /**
-   * The same read, which a replica answers only if it is cheap. Otherwise the replica tells the
-   * cost, and the front end asks again when it is the turn of this read.
+   * Returns a copy of this read that a replica answers only if it is cheap. Otherwise the replica
+   * replies with the cost. The front end then queues the read with the other expensive reads, and
+   * sends it again later.
    */
   public CallRequest<Q, A> ifCheap() {
     return new CallRequest<>(call, value, true);
   }
 
-  /** The path and the query. */
+  /** Returns the path and the query of the URL. */
   public String address() {
     String address =
         call.request() instanceof Parameters<Q> parameters
@@ -36,13 +40,13 @@ public record CallRequest<Q, A>(Call<Q, A> call, Q value, boolean onlyIfCheap) {
     return onlyIfCheap ? ApiPaths.withParameter(address, IF_CHEAP, "true") : address;
   }
 
-  /** The body, or null if the request is in the address. */
+  /** Returns the body to send, or null if the request is sent in the URL. */
   public byte @Nullable [] body() {
     return call.request() instanceof Encoding<Q> encoding ? encoding.write(value) : null;
   }
 
   /**
-   * Returns the answer in the reply of a node.
+   * Decodes the answer from the reply of a node.
    *
    * @throws RefusedCallException if the reply is an error
    * @throws IOException if the reply is not an answer to this call
@@ -55,9 +59,10 @@ public record CallRequest<Q, A>(Call<Q, A> call, Q value, boolean onlyIfCheap) {
   }
 
   /**
-   * Like {@link #answerIn}, for a call that a front end has made for a client.
+   * Decodes the answer like {@link #answerIn}, for a call that a front end has made on behalf of a
+   * client.
    *
-   * @throws ApiException the error for that client, if the reply is an error
+   * @throws ApiException if the reply is an error. The front end sends this exception to the client
    */
   public A answerForClient(NodeReply reply) throws IOException {
     try {

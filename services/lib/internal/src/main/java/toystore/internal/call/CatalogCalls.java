@@ -30,9 +30,9 @@ import toystore.internal.stored.step.BasketHold;
 import toystore.protocol.api.Pool;
 import toystore.protocol.api.Product;
 
-/** The calls that a catalog answers. */
+/** The calls that a catalog replica answers. */
 public final class CatalogCalls {
-  /** Names a product or a pool. */
+  /** Asks for the product or pool with this name. */
   public record Name(String name) {}
 
   /**
@@ -56,25 +56,37 @@ public final class CatalogCalls {
     }
   }
 
-  /** Asks for the recorded changes of products that follow the one with this number. */
+  /**
+   * Asks for a page of the products' change history, beginning after the change number {@code
+   * after}.
+   */
   public record ChangesAfter(@IfAbsent(-1) long after, @IfAbsent(DEFAULT_LIMIT) int limit) {
     public ChangesAfter {
       InputLimits.checkLimit(limit, ApiPaths.PRODUCT_PAGE);
     }
   }
 
-  /** Asks for what was edited after a {@link CatalogEdits.Mark} with these values. */
+  /**
+   * Asks for the products and pools that were edited since a {@link CatalogEdits.Mark}. {@code
+   * process} is the process id of that mark, and {@code after} is its count of edits.
+   */
   public record EditsAfter(@Nullable UUID process, @IfAbsent(-1) long after) {}
 
   public record HoldId(UUID id) {}
 
   public record FenceIndex(long index) {}
 
-  /** The leader sets units aside for purchases, and learns the outcomes of earlier holds. */
+  /**
+   * Asks the catalog leader to hold units for purchases, and reports the outcomes of earlier holds
+   * to it.
+   */
   public static final Call<Hold.Batch, Hold.Answers> HOLDS =
       Call.message("/holds", Hold.Batch.class, Hold.Answers.class, ORDER, LEADER_ONLY);
 
-  /** The leader follows the journal, and sets units aside for baskets. */
+  /**
+   * Sends the catalog leader the stock changes of new journal records, and asks it to hold units
+   * for baskets.
+   */
   public static final Call<BasketHold.Batch, BasketHold.Answers> BASKET_HOLDS =
       Call.message(
           "/basket-holds", BasketHold.Batch.class, BasketHold.Answers.class, ORDER, LEADER_ONLY);
@@ -83,12 +95,12 @@ public final class CatalogCalls {
       Call.message(
           "/pool-changes", PoolChanges.Since.class, PoolChanges.Page.class, ORDER, LEADER_ONLY);
 
-  /** The leader changes products and pools. */
+  /** Asks the catalog leader to change products and pools. */
   public static final Call<ProductChanges, ProductChanges.Changed> EDIT =
       Call.message(
           "/pool-edits", ProductChanges.class, ProductChanges.Changed.class, FRONTEND, LEADER_ONLY);
 
-  /** The leader answers the queries that have missed the cache of a front end. */
+  /** Asks the catalog leader for the products that a front end has not found in its cache. */
   public static final Call<ProductReadRequest, ProductReadRequest.Answers> PRODUCT_READS =
       Call.message(
           "/product-reads",
@@ -97,7 +109,7 @@ public final class CatalogCalls {
           FRONTEND,
           LEADER_ONLY);
 
-  /** The leader returns a page of products with their versions. */
+  /** Asks the catalog leader for a page of products with their versions. */
   public static final Call<ProductPageRequest, ProductReadRequest.Answers> PRODUCT_VERSIONS =
       Call.message(
           "/product-pages",
@@ -114,7 +126,10 @@ public final class CatalogCalls {
           FRONTEND,
           LEADER_ONLY);
 
-  /** A front end that stops returns the lease of its cache. */
+  /**
+   * Gives the lease on a front end's cache back to the catalog leader. A front end makes this call
+   * when it stops.
+   */
   public static final Call<CacheLeaseMessages.Return, CacheLeaseMessages.Return> RETURN_LEASE =
       Call.message(
           "/lease-return",
@@ -141,7 +156,10 @@ public final class CatalogCalls {
   public static final Call<Listing, Encoded<Data<List<Pool>>>> POOLS =
       Call.get("/pools", Listing.class, encodedJson(), LEADER_ONLY);
 
-  /** The leader names the first stored set-ups that it would refuse today. */
+  /**
+   * Asks the catalog leader for the stored products and pools whose sale setup is risky, so that
+   * the catalog would refuse it as a new setup. The length of the list is limited.
+   */
   public static final Call<Nothing, Encoded<Data<List<SetupRisk>>>> SETUP_RISKS =
       Call.get("/setup-risks", Nothing.class, encodedJson(), LEADER_ONLY);
 
@@ -149,38 +167,53 @@ public final class CatalogCalls {
       PRODUCT_CHANGES =
           Call.get("/product-changes", ChangesAfter.class, encodedJson(), LEADER_ONLY);
 
-  /** The leader tells the milliseconds until a near opening of an idle store, or else 0. */
+  /**
+   * Asks the catalog leader for the milliseconds until the next sale opens. The answer is 0 if no
+   * sale opens soon, or if the store is busy selling.
+   */
   public static final Call<Nothing, Long> NEXT_OPENING =
       Call.get("/next-opening", json(Long.class), LEADER_ONLY);
 
-  /** Like {@link #NEXT_OPENING}, also while the store sells. */
+  /** Like {@link #NEXT_OPENING}, but returns the time even while the store is busy selling. */
   public static final Call<Nothing, Long> NEXT_OPENING_AT_ANY_LOAD =
       NEXT_OPENING.at("/next-opening?load=any");
 
-  /** The leader tells the order number below which its stock accounts for all orders. */
+  /**
+   * Asks the catalog leader for an order number such that its stock already accounts for all orders
+   * below that number. Only these orders may be archived.
+   */
   public static final Call<Nothing, Long> ACCOUNTED_ORDERS =
       Call.get("/accounted-orders", json(Long.class), LEADER_ONLY).onlyFor(ORDER);
 
   public static final Call<HoldId, HoldStatus> HOLD_STATUS =
       Call.get("/holds/{id}", HoldId.class, json(HoldStatus.class), LEADER_ONLY);
 
-  /** The leader returns all quantities of all products, so that the stock can be verified. */
+  /**
+   * Asks the catalog leader for all quantities of all products, so that the stock can be verified.
+   */
   public static final Call<Nothing, Stock.Report> STOCK =
       Call.get("/stock", json(Stock.Report.class), LEADER_ONLY);
 
   public static final Call<EditsAfter, CatalogEdits> EDITS =
       Call.get("/edits", EditsAfter.class, json(CatalogEdits.class), LEADER_ONLY);
 
-  /** The answer can be a little old, so the leader needs no barrier. */
+  /**
+   * Asks the catalog leader for its current count of edits. The answer may be slightly stale, so
+   * the leader does not confirm its leadership with a read barrier first.
+   */
   public static final Call<Nothing, CatalogEdits.Mark> GLANCE_AT_EDITS =
       Call.get("/edits?glance", json(CatalogEdits.Mark.class), LEADER_ONLY);
 
-  /** The leader commits a fence, which is an entry of the log at which replicas are compared. */
+  /**
+   * Asks the catalog leader to commit a fence: an entry of the Raft log at which the replicas are
+   * compared.
+   */
   public static final Call<Nothing, Stock.Fence> FENCE =
       Call.post("/fence", Nothing.class, json(Stock.Fence.class), LEADER_ONLY);
 
   /**
-   * A replica returns the stock that it has recorded at a fence, and does not wait for the fence.
+   * Asks a replica for the stock that it recorded when it applied a fence. The replica answers at
+   * once, and does not wait until it has applied the fence.
    */
   public static final Call<FenceIndex, Stock.Fenced> FENCED_STOCK =
       Call.get("/fenced-stock", FenceIndex.class, json(Stock.Fenced.class));

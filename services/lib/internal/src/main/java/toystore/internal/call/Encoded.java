@@ -6,18 +6,18 @@ import toystore.internal.codec.Json;
 import toystore.internal.http.Data;
 
 /**
- * An answer in the form in which it travels. A front end passes such bytes on to its client, and
- * saves the time for decoding and encoding them again.
+ * An answer that is still encoded. A front end passes these bytes on to its client, and so saves
+ * the time for decoding and encoding them again.
  *
- * @param <T> what the bytes encode
+ * @param <T> the type that the bytes encode
  */
-@SuppressWarnings({"ArrayRecordComponent", "UnusedTypeParameter"}) // never compared
+@SuppressWarnings({"ArrayRecordComponent", "UnusedTypeParameter"}) // instances are never compared
 public record Encoded<T>(byte[] bytes) {
   public static <T> Encoded<T> json(T value) {
     return new Encoded<>(Json.toJson(requireNonNull(value)));
   }
 
-  /** The body of a successful response of the public API. */
+  /** Encodes a value as the body of a successful response of the public API. */
   public static <T> Encoded<Data<T>> data(T data) {
     return json(new Data<>(data));
   }

@@ -9,7 +9,7 @@ import toystore.internal.codec.Json;
 import toystore.internal.codec.RecordCodec;
 import toystore.internal.message.MessageCodec;
 
-/** How the request or the answer of a {@link Call} becomes a body, and back. */
+/** Encodes the request or the answer of a {@link Call} as a body, and decodes it again. */
 public record Encoding<T>(String contentType, Function<T, byte[]> writer, Reader<T> reader)
     implements Call.RequestForm<T> {
   private static final String JSON = "application/json";
@@ -36,19 +36,19 @@ public record Encoding<T>(String contentType, Function<T, byte[]> writer, Reader
     return new Encoding<>(CBOR, writer, reader);
   }
 
-  /** A list of records in CBOR. */
+  /** Returns the CBOR encoding for a list of records. */
   static <T> Encoding<List<T>> records(Class<T> type) {
     return cbor(
         list -> CborWriter.bytes(out -> out.list(list, RecordCodec::write)),
         body -> CborReader.read(body, 0, in -> in.records(type)));
   }
 
-  /** JSON that the caller gets without decoding it. */
+  /** Returns an encoding that passes JSON bytes through without decoding them. */
   public static <T> Encoding<Encoded<T>> encodedJson() {
     return new Encoding<>(JSON, Encoded::bytes, Encoded::new);
   }
 
-  /** CBOR that the caller gets without decoding it. */
+  /** Returns an encoding that passes CBOR bytes through without decoding them. */
   public static <T> Encoding<Encoded<T>> encodedCbor() {
     return cbor(Encoded::bytes, Encoded::new);
   }

@@ -5,7 +5,10 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** The value of a number in a request if the address lacks it; see {@link Parameters}. */
+/**
+ * Gives a numeric field of a request a default value, which applies if the URL has no such
+ * parameter; see {@link Parameters}.
+ */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 public @interface IfAbsent {

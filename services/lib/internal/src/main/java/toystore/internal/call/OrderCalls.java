@@ -33,7 +33,10 @@ import toystore.internal.stored.token.TokenChange;
 import toystore.protocol.api.Order;
 import toystore.protocol.api.Restore;
 
-/** The calls that the core of an order replica answers. */
+/**
+ * The calls that an order replica answers, except those for checkouts, tickets, reports and the
+ * feed, which {@code SalesCalls} declares.
+ */
 public final class OrderCalls {
   /** The largest number of orders in one answer. */
   public static final int MAX_ROWS = 2_000;
@@ -41,18 +44,19 @@ public final class OrderCalls {
   public record OrderNumber(long number) {}
 
   /**
-   * Asks for one order. Only the full view has the two additions.
+   * Asks for one order. The two flags take effect only with {@link #FULL_ORDER}.
    *
-   * @param buyers whether to add the checkout, the customer and the reference
-   * @param cancelled whether to add the cancelled units
+   * @param buyers whether the answer includes the order's checkout, customer and reference
+   * @param cancelled whether the answer includes the order's cancelled units
    */
   public record OneOrder(long number, boolean buyers, boolean cancelled) {}
 
   /**
-   * Asks for consecutive orders, with the additions of {@link OneOrder}.
+   * Asks for consecutive orders. The two flags mean the same as in {@link OneOrder}.
    *
-   * @param after null to begin with the first order that is not archived
-   * @param newest if it is not 0, asks for so many of the newest orders instead
+   * @param after the number of the last order before the range, or null to begin with the first
+   *     order that is not archived
+   * @param newest if it is not 0, asks for this many of the newest orders instead
    */
   public record OrderRange(
       @Nullable Long after,
@@ -65,7 +69,7 @@ public final class OrderCalls {
     }
   }
 
-  /** Asks for the rows of the order log that follow an order number. */
+  /** Asks for the stored rows of the orders whose numbers are greater than {@code after}. */
   public record Rows(@IfAbsent(-1) long after, @IfAbsent(DEFAULT_LIMIT) int limit) {
     public Rows {
       InputLimits.checkLimit(limit, MAX_ROWS);
@@ -75,7 +79,10 @@ public final class OrderCalls {
   /** Asks for the records of the journal from this number on. */
   public record Records(long from) {}
 
-  /** Asks for the hashes after so many orders and records, or with -1 for the present ones. */
+  /**
+   * Asks for a replica's running hashes after the given numbers of orders and of journal records.
+   * If {@code orders} is -1, asks for the replica's newest hashes.
+   */
   public record HashPosition(@IfAbsent(-1) long orders, long records) {
     public static final HashPosition NOW = new HashPosition(-1, 0);
   }
@@ -84,13 +91,13 @@ public final class OrderCalls {
   public record ArchiveRange(long from, long end) {}
 
   /**
-   * Asks to drop the orders before the number {@code end}.
+   * Asks to drop the archived orders before the number {@code end}.
    *
-   * @param hash the running hash that the archive has for the last of them
+   * @param hash the running hash of the last of these orders, as the archive has it
    */
   public record ArchiveEnd(long end, String hash) {}
 
-  /** The leader places a batch of purchases. */
+  /** Asks the order leader to decide a batch of purchases, and to place their orders. */
   public static final Call<PurchaseRequest.Batch, PurchaseRequest.Answers> PURCHASES =
       Call.message(
           "/purchases",
@@ -99,19 +106,23 @@ public final class OrderCalls {
           FRONTEND,
           LEADER_ONLY);
 
-  /** The leader decides the holds whose outcome the catalog does not know. */
+  /** Asks the order leader to decide the holds whose outcome the catalog does not know. */
   public static final Call<Hold.InDoubtBatch, Hold.Report> RESOLUTIONS =
       Call.message(
           "/resolutions", Hold.InDoubtBatch.class, Hold.Report.class, CATALOG, LEADER_ONLY);
 
   /**
-   * The leader lists committed orders with their holds, so that the catalog can check its stock.
+   * Asks the order leader for committed orders with their holds, so that the catalog can check its
+   * stock.
    */
   public static final Call<OrdersSince, OrdersSince.Page> ORDERS_SINCE =
       Call.message(
           "/orders-since", OrdersSince.class, OrdersSince.Page.class, CATALOG, LEADER_ONLY);
 
-  /** The leader tells the catalog which units the journal has reserved, sold or returned. */
+  /**
+   * Asks the order leader which units the journal's records have reserved, sold or returned. The
+   * catalog applies these changes to its stock.
+   */
   public static final Call<StockMove.Since, StockMove.Page> STOCK_MOVES =
       Call.message(
           "/stock-moves", StockMove.Since.class, StockMove.Page.class, CATALOG, LEADER_ONLY);
@@ -128,35 +139,53 @@ public final class OrderCalls {
   public static final Call<OrderRange, Encoded<Data<List<Order>>>> FULL_ORDERS =
       Call.get("/full/orders", OrderRange.class, encodedJson(), BATCHED);
 
-  /** The restores and the accepted losses of the store, oldest first. */
+  /**
+   * Asks for the store's restores, and for the losses of data that an operator has accepted, oldest
+   * first.
+   */
   public static final Call<Nothing, Restore[]> RESTORES =
       Call.get("/restores", json(Restore[].class));
 
   public static final Call<Nothing, LostPeriod[]> LOST_PERIODS =
       Call.get("/lost-periods", json(LostPeriod[].class));
 
-  /** The leader tells where an order came from. An order that its answer lacks does not exist. */
+  /**
+   * Asks the order leader which Raft entry and which leader placed an order. If the answer contains
+   * no order, the order does not exist.
+   */
   public static final Call<OrderNumber, OrderHistory> ORIGIN =
       Call.get("/origins/{number}", OrderNumber.class, json(OrderHistory.class), LEADER_ONLY);
 
-  /** The leader tells where the orders and the journal end. */
+  /**
+   * Asks the order leader for the numbers of orders and of journal records, and for their last
+   * running hashes.
+   */
   public static final Call<Nothing, OrderHead> HEAD =
       Call.get("/head", json(OrderHead.class), LEADER_ONLY);
 
-  /** Like {@link #HEAD}, but the answer can be a little old, so the leader needs no barrier. */
+  /**
+   * Like {@link #HEAD}, but the answer may be slightly stale, so the leader does not confirm its
+   * leadership with a read barrier first.
+   */
   public static final Call<Nothing, OrderHead> GLANCE_AT_HEAD = HEAD.at("/head?glance");
 
-  /** The leader commits a fence, which is an entry of the log at which replicas are compared. */
+  /**
+   * Asks the order leader to commit a fence: an entry of the Raft log at which the replicas are
+   * compared.
+   */
   public static final Call<Nothing, LoggedOrder.Fence> FENCE =
       Call.post("/fence", Nothing.class, json(LoggedOrder.Fence.class), LEADER_ONLY);
 
-  // From here to ARCHIVED, a replica answers with the rows that it has now, even if it lags behind.
-  // Replicas are compared and copied with these calls.
+  // A replica answers the calls from LOG to ARCHIVED from its own rows, even if it lags behind the
+  // leader. These calls are used to compare and to copy replicas.
 
   public static final Call<Rows, LoggedOrder.Page> LOG =
       Call.get("/log", Rows.class, json(LoggedOrder.Page.class));
 
-  /** Like {@link #LOG}, but equal rows give equal bytes. */
+  /**
+   * Like {@link #LOG}, but the answer contains only the rows, in CBOR. Replicas with equal rows
+   * therefore answer with equal bytes.
+   */
   public static final Call<Rows, Encoded<List<LoggedOrder>>> STORED_LOG =
       Call.get("/log?view=stored", Rows.class, encodedCbor());
 
@@ -166,7 +195,10 @@ public final class OrderCalls {
   public static final Call<Records, JournalRecord.Page> JOURNAL =
       Call.get("/journal", Records.class, cbor(JournalRecord.Page.class));
 
-  /** Like {@link #JOURNAL}, but the replica does not decode the records that it has in H2. */
+  /**
+   * Like {@link #JOURNAL}, but the replica sends the records from its H2 file as they are stored,
+   * without decoding them.
+   */
   public static final Call<Records, Encoded<JournalRecord.Page>> STORED_JOURNAL =
       Call.get("/journal?view=stored", Records.class, encodedCbor());
 
@@ -176,20 +208,29 @@ public final class OrderCalls {
   public static final Call<Nothing, ArchivedOrders> ARCHIVED =
       Call.get("/archive", json(ArchivedOrders.class));
 
-  /** The leader names the first order of a range that must stay in the store, if there is one. */
+  /**
+   * Asks the order leader for the first order in a range that must not be archived. The answer is
+   * an array with that order, or an empty array.
+   */
   public static final Call<ArchiveRange, ArchivedOrders.Needed[]> FIRST_NEEDED =
       Call.post(
           "/archive/check", ArchiveRange.class, json(ArchivedOrders.Needed[].class), LEADER_ONLY);
 
-  /** The leader drops archived orders, and answers with the number of all dropped orders. */
+  /**
+   * Asks the order leader to drop archived orders from the store. The answer is the total number of
+   * orders that have been dropped so far.
+   */
   public static final Call<ArchiveEnd, Long> DROP_ARCHIVED =
       Call.post("/archive", ArchiveEnd.class, json(Long.class), LEADER_ONLY);
 
-  /** The leader tells whether the store has stopped its sales. */
+  /** Asks the order leader whether the store has stopped its sales because it was rolled back. */
   public static final Call<Nothing, WentBack.State> LOSS_STATE =
       Call.get("/going-back", json(WentBack.State.class), LEADER_ONLY);
 
-  /** The leader stops the sales of a store that has gone back, or resumes them. */
+  /**
+   * Tells the order leader that the store was rolled back, so that it stops the sales. If the
+   * report says that the operator accepts the loss, the leader resumes the sales.
+   */
   public static final Call<WentBack.Report, WentBack.State> REPORT_LOSS =
       Call.post(
           "/going-back", json(WentBack.Report.class), json(WentBack.State.class), LEADER_ONLY);
@@ -203,9 +244,12 @@ public final class OrderCalls {
           LEADER_ONLY);
 
   /**
-   * Until the log has taken the tokens over, each replica refuses this call and {@link
-   * #CHANGE_TOKENS} with {@link RefusedCallException#NOT_UPGRADED}, even without a leader.
-   * Afterwards only the leader answers them.
+   * Asks for the list of the access tokens.
+   *
+   * <p>A store first keeps its tokens in a file on each host, and later moves them into the order
+   * log. Until then, each replica refuses this call and {@link #CHANGE_TOKENS} with {@link
+   * RefusedCallException#NOT_UPGRADED}, even if the group has no leader. Afterwards only the leader
+   * answers the two calls.
    */
   public static final Call<Nothing, TokenMessages.Listing> TOKENS =
       Call.get("/tokens", json(TokenMessages.Listing.class));

@@ -16,12 +16,13 @@ import toystore.internal.http.ApiPaths;
 import toystore.internal.http.InputLimits;
 
 /**
- * Writes the fields of a request into the address of an HTTP call, and reads them again. A field
- * that the path names, as in {@code /orders/{number}}, stands there. Each other field is a
- * parameter of the query, with its name in snake case.
+ * Writes the fields of a request into the URL of an HTTP call, and reads them again. If the path
+ * has a placeholder for a field, as in {@code /orders/{number}}, the value replaces the
+ * placeholder. Each other field becomes a query parameter, with its name in snake case.
  *
- * <p>A field is a text, a number, an id, a list of numbers, or a flag. The address leaves out a
- * field that is null or false, and a number that is 0 or the value of its {@link IfAbsent}.
+ * <p>A field is a string, a number, a UUID, a list of numbers, or a boolean. The query omits a
+ * field that has its default value. The default is null, false or 0, unless {@link IfAbsent}
+ * declares another number.
  */
 public record Parameters<Q>(Class<Q> type) implements Call.RequestForm<Q> {
   String address(String path, Q request) {
@@ -45,9 +46,10 @@ public record Parameters<Q>(Class<Q> type) implements Call.RequestForm<Q> {
   }
 
   /**
-   * Reads a request.
+   * Reads a request from the parameters of a URL.
    *
-   * @param parameters returns the decoded value for a name, or null if the address has none
+   * @param parameters returns the decoded value of the parameter with a given name, or null if the
+   *     URL has no such parameter
    * @throws ApiException with status 400 if a value is missing or invalid
    */
   public Q read(Function<String, @Nullable String> parameters) {
@@ -82,7 +84,7 @@ public record Parameters<Q>(Class<Q> type) implements Call.RequestForm<Q> {
       case Class<?> c when c == String.class -> text;
       case Class<?> c when c == boolean.class -> true;
       case Class<?> c when c == UUID.class -> id(name, text);
-      // A list from the first row on has the parameter after=-1.
+      // The only negative number allowed is after=-1, which asks for a list from its first row on.
       case Class<?> c when c == long.class || c == Long.class ->
           name.equals("after") && text.equals("-1") ? -1L : InputLimits.number(name, text);
       case Class<?> c when c == int.class ->

@@ -13,19 +13,26 @@ import toystore.internal.message.NodeReply;
 import toystore.internal.stored.journal.WentBack;
 import toystore.protocol.api.Refusal;
 
-/** A node has replied to a {@link Call} with an error. Its message is the sentence of the node. */
+/**
+ * Signals that a node has replied to a {@link Call} with an error. The message of this exception is
+ * the node's error message.
+ */
 public final class RefusedCallException extends IOException {
   private static final long serialVersionUID = 1L;
 
-  /** The status with which a node says that not all replicas are upgraded. Nobody retries it. */
+  /**
+   * The status with which a node refuses a call because not all replicas are upgraded yet. Callers
+   * do not retry after this status.
+   */
   public static final int NOT_UPGRADED = 501;
 
   private static final String KIND = "kind";
   private static final String UNREADABLE = "unreadable";
 
   /**
-   * Nodes of release 2.0.0 send and recognise only this sentence, so nodes use both it and the kind
-   * until the release after 2.1.0.
+   * Matches the error text for a message that a node cannot decode. Nodes of release 2.0.0 send and
+   * recognise only this text. So nodes use both the text and the error's field "kind" until the
+   * release after 2.1.0.
    */
   private static final String UNREADABLE_SENTENCE = "not a valid .* message";
 
@@ -47,7 +54,8 @@ public final class RefusedCallException extends IOException {
             && status == 400
             && (error.path(KIND).asString().equals(UNREADABLE)
                 || message.matches(UNREADABLE_SENTENCE));
-    // Each handler that answers a message with status 404 names what it has not found.
+    // A handler that answers a message with status 404 always sets "requested". Without that field,
+    // the node has no handler for the call.
     lacksCall = ofMessage && status == 404 && requested == null;
   }
 
@@ -61,7 +69,10 @@ public final class RefusedCallException extends IOException {
     return new RefusedCallException(reply.status(), error, transport);
   }
 
-  /** The refusal in an error, or null if it has no reason that this release knows. */
+  /**
+   * Returns the refusal that an error contains, or null if the error has no field "reason" with a
+   * value that this release knows.
+   */
   private static @Nullable Refusal refusalIn(JsonNode error) {
     try {
       return error.hasNonNull("reason") ? Json.lenient(error, Refusal.class) : null;
@@ -70,7 +81,7 @@ public final class RefusedCallException extends IOException {
     }
   }
 
-  /** The error with which a node refuses a message that it cannot read. */
+  /** Returns the error with which a node refuses a message that it cannot decode. */
   public static ApiException unreadable(String path) {
     return ApiException.withField(400, "not a valid " + path + " message", KIND, UNREADABLE);
   }
@@ -84,22 +95,28 @@ public final class RefusedCallException extends IOException {
   }
 
   /**
-   * Whether the node has executed nothing of a message, because it cannot read it. The release
-   * before answers so to a value in a field that it does not know.
+   * Returns whether the node could not decode the message, and therefore executed no part of it. A
+   * node of the previous release answers in this way if the message has a value in a field that the
+   * node does not know.
    */
   public boolean isUnreadable() {
     return unreadable;
   }
 
-  /** Whether the handler of the call has judged the request, and refuses it. */
+  /**
+   * Returns whether the handler of the call has examined the request and refused it. Returns false
+   * for a server error, an undecodable message, an unknown call, and a caller that is not
+   * authorized.
+   */
   public boolean isVerdict() {
     return status() < 500 && !unreadable && !lacksCall && status() != 401 && status() != 403;
   }
 
-  /** The error that a front end gives to the client for whom it has made the call. */
+  /** Returns the error that a front end sends to the client on whose behalf it made the call. */
   public ApiException forClient() {
     if (unreadable || lacksCall || status() == NOT_UPGRADED) {
-      // An upgraded leader may have executed an earlier attempt, whose answer was lost.
+      // The client gets 503 (outcome unknown), because an upgraded leader may have executed an
+      // earlier attempt whose answer was lost.
       String why = status() == NOT_UPGRADED ? problem.message() : "one runs an older version";
       return ApiException.unavailable("this request needs all replicas upgraded: " + why);
     }
@@ -107,7 +124,7 @@ public final class RefusedCallException extends IOException {
       return new ApiException(WentBack.REFUSAL);
     }
     if (status() == 401 || status() == 403) {
-      // This concerns the certificate of the front end, not its client.
+      // The node has refused the front end's certificate, not the client's credentials.
       return ApiException.unavailable("another node answered " + status());
     }
     return ApiException.refused(problem, refusal);

@@ -16,10 +16,16 @@ final class CborFormat {
   /** The byte after the last item of an array of indefinite length. */
   static final int BREAK = 0xff;
 
-  /** The value of the low five bits of a first byte if the next byte contains the argument. */
+  /**
+   * The value of the low five bits of an item's first byte which says that the item's number or
+   * length is in the next byte.
+   */
   static final int ONE_BYTE = 24;
 
-  /** The value of the low five bits of a first byte if the length is indefinite. */
+  /**
+   * The value of the low five bits of an item's first byte which says that the item has an
+   * indefinite length.
+   */
   static final int INDEFINITE = 31;
 
   static final int ID_BYTES = 16;

@@ -28,7 +28,9 @@ public final class CborReader {
   private final byte[] bytes;
   private int at;
 
-  /** Whether the next value is part of a {@link CborRecord.Lenient}. */
+  /**
+   * Whether the reader is inside a {@link CborRecord.Lenient}, where unknown fields are skipped.
+   */
   boolean lenient;
 
   private CborReader(byte[] bytes, int from) {
@@ -51,7 +53,7 @@ public final class CborReader {
     return value;
   }
 
-  /** Reads one number of an array, and decodes nothing else. */
+  /** Reads the number at an index of an encoded array, without decoding the other elements. */
   public static long numberAt(byte[] array, int index) throws IOException {
     CborReader in = new CborReader(array, 0);
     if (in.size() <= index) {
@@ -134,22 +136,25 @@ public final class CborReader {
     return RecordCodec.read(this, type);
   }
 
-  /** Reads a list of such records. */
+  /** Reads a list of records that are encoded as {@link CborRecord} describes. */
   public <T> List<T> records(Class<T> type) throws IOException {
     return list(in -> in.record(type));
   }
 
-  /** Reads the next value only if it is null. */
+  /** Skips the next value if it is null, and returns whether it was. */
   boolean skipNull() {
     return skipByte(NULL);
   }
 
-  /** Reads the next value only if it is true. */
+  /** Skips the next value if it is true, and returns whether it was. */
   boolean skipTrue() {
     return skipByte(TRUE);
   }
 
-  /** Skips any value that {@link CborWriter} can write. Deep nesting needs no stack. */
+  /**
+   * Skips any value that {@link CborWriter} can write. The method does not recurse, so deeply
+   * nested arrays cannot overflow the stack.
+   */
   void skip() throws IOException {
     for (long left = 1; left > 0; left--) {
       int head = next();
@@ -169,7 +174,13 @@ public final class CborReader {
     }
   }
 
-  /** Whether an array of this {@link #size} has a further element after those that were read. */
+  /**
+   * Returns whether the current array has another element. At the end of an array of indefinite
+   * length, this also consumes the end marker.
+   *
+   * @param size the result of {@link #size} for the array
+   * @param read the number of elements that were already read
+   */
   boolean hasElement(int size, int read) {
     return size < 0 ? !skipByte(BREAK) : read < size;
   }

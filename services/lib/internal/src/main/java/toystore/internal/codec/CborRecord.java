@@ -3,21 +3,23 @@ package toystore.internal.codec;
 import toystore.protocol.api.Added;
 
 /**
- * A record whose declaration is its encoding: an array of its fields. A released field therefore
- * never moves, and new fields are {@link Added}.
+ * A record that is encoded as a CBOR array of its fields, in the order of their declaration. A
+ * field that has been released must therefore keep its position, and new fields go at the end with
+ * {@link Added}.
  *
- * <p>A reader accepts additional fields that are null. It refuses a value in a field that it does
- * not know: a replica that skipped the value would differ from the others, and a node would carry
- * out another request than the one that was sent.
+ * <p>A decoder accepts unknown additional fields if they are null. It refuses an unknown field that
+ * has a value. If it skipped the value, a replica would diverge from the other replicas, or a node
+ * would execute a different request from the one that was sent.
  *
- * <p>In a log entry, such a value halts the replica until it is upgraded. A request gets status 400
- * and has no effect, which a front end reports as status 503, and a page or a backup is refused.
+ * <p>The effect of such a refusal depends on what is decoded. For an entry of the Raft log, the
+ * replica halts until it is upgraded. A request gets status 400 and has no effect, which a front
+ * end reports as status 503. A page of rows or a backup is rejected.
  */
 public interface CborRecord extends CborValue {
   /**
-   * An answer that is still right without its added fields, so that a reader skips those that it
-   * does not know, also in the records within it. No request and no log entry may contain such a
-   * record.
+   * Marks an answer that is still correct without its added fields. A decoder skips the fields that
+   * it does not know, in this record and in all records nested in it. No request and no entry of
+   * the Raft log may contain a lenient record.
    */
   interface Lenient extends CborRecord {}
 

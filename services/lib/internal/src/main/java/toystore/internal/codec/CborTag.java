@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * The number, from 0 to 127, that tells a record from the others of its sealed interface. A
- * released number never gets another meaning.
+ * The number, from 0 to 127, that distinguishes a record from the other records of its sealed
+ * interface in CBOR. A number that has been released must never get another meaning.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)

@@ -1,8 +1,8 @@
 package toystore.internal.codec;
 
 /**
- * A value that encodes itself as CBOR. Most are a {@link CborRecord}. The encoding of an id is a
- * string of 16 bytes.
+ * A value that encodes itself as CBOR. Most implementations are a {@link CborRecord}. A UUID is
+ * encoded as a byte string of 16 bytes.
  */
 @FunctionalInterface
 public interface CborValue {

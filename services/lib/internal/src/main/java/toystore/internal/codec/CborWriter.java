@@ -21,7 +21,7 @@ import java.util.function.BiConsumer;
  * Encodes values as CBOR, in the order in which the caller passes them.
  *
  * <p>Frequent messages and log entries use this class and {@code CborReader}, because Jackson's
- * streaming CBOR costs 4 to 7 % of the purchases.
+ * streaming CBOR lowers the throughput of purchases by 4 to 7 %.
  */
 public final class CborWriter {
   private byte[] bytes = new byte[256];

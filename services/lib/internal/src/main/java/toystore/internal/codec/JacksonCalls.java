@@ -4,9 +4,9 @@ import java.io.IOException;
 import tools.jackson.core.JacksonException;
 
 /**
- * Turns the exceptions of Jackson into checked ones. The store recognises a damaged file, a full
- * disk and a bad request by an {@link IOException}. Jackson's exceptions are unchecked, and would
- * pass the code that handles these cases.
+ * Converts the unchecked exceptions of Jackson into checked ones. The store recognises a damaged
+ * file, a full disk and a bad request by an {@link IOException}. An unchecked exception would
+ * bypass the code that handles these cases.
  */
 public final class JacksonCalls {
   /** Reads something with Jackson. */
@@ -48,7 +48,10 @@ public final class JacksonCalls {
     }
   }
 
-  /** Returns the stream's own exception if a stream has failed. */
+  /**
+   * Converts an exception of Jackson. Returns the {@link IOException} of the underlying stream if
+   * that stream has failed, and otherwise a {@link MalformedDataException}.
+   */
   static IOException checked(JacksonException e) {
     for (Throwable cause = e.getCause(); cause != null; cause = cause.getCause()) {
       if (cause instanceof IOException stream) {

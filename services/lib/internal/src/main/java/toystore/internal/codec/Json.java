@@ -39,7 +39,8 @@ public final class Json {
       JsonFactory.builder()
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
           .disable(StreamReadFeature.AUTO_CLOSE_SOURCE)
-          // Stored files have an emoji as two escapes, and the same record must keep its bytes.
+          // Write an emoji as two escaped surrogates. Stored files have this form, and the same
+          // record must always give the same bytes.
           .disable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
           .build();
 
@@ -52,9 +53,10 @@ public final class Json {
               JsonMapper.builder(FACTORY.copy()).annotationIntrospector(new DeclaredNulls()))
           .reader()
           .with(EnumFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
-          // fromJson looks for further content itself, so that it can name this fault.
+          // fromJson checks for trailing content itself, so that it can give a specific error
+          // message.
           .without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-          // Only a wrapped exception names its field.
+          // An exception contains the path of the failing field only if Jackson wraps it.
           .with(DeserializationFeature.WRAP_EXCEPTIONS);
 
   private static final ObjectReader TREES =
@@ -62,7 +64,10 @@ public final class Json {
 
   private Json() {}
 
-  /** The strict mapper. Whoever reads with it, or writes to a stream, uses {@link JacksonCalls}. */
+  /**
+   * Returns the strict mapper. Wrap each read, and each write to a stream, in {@link JacksonCalls},
+   * so that a failure becomes an {@link IOException}.
+   */
   public static ObjectMapper mapper() {
     return MAPPER;
   }
@@ -77,7 +82,10 @@ public final class Json {
     T read(JsonParser tokens) throws IOException;
   }
 
-  /** Passes a parser to the reader. The parser does not look for repeated fields. */
+  /**
+   * Passes a streaming parser for the bytes to {@code reader}, and returns its result. The parser
+   * does not check for repeated fields.
+   */
   public static <T> T scan(byte[] bytes, TokenReader<T> reader) throws IOException {
     try (JsonParser tokens = TOKENS.createParser(ObjectReadContext.empty(), bytes)) {
       return reader.read(tokens);
@@ -94,10 +102,10 @@ public final class Json {
   }
 
   /**
-   * Reads a value. Only fields that are declared {@link Nullable} may be null.
+   * Reads a value of a type. Only fields that are declared {@link Nullable} may be null.
    *
-   * @throws IOException if the bytes are no such value. If a field does not fit, the message names
-   *     it and is suitable for users
+   * @throws IOException if the bytes do not encode a value of this type. If a field is invalid, the
+   *     message names the field and is suitable for users
    */
   public static <T> T fromJson(byte[] bytes, Class<T> type) throws IOException {
     ObjectReader reader = RECORDS.forType(type);
@@ -117,7 +125,7 @@ public final class Json {
   }
 
   /**
-   * Reads a part of a response. Unknown fields are passed over, because a newer store may add some.
+   * Reads a part of a response. Unknown fields are ignored, because a newer store may add fields.
    */
   public static <T> T lenient(JsonNode node, Class<T> type) throws IOException {
     return JacksonCalls.get(() -> lenientReader(type).readValue(node));
@@ -156,7 +164,9 @@ public final class Json {
   }
 
   /**
-   * Jackson misses a field at the end of an object, unless that object is the field's own value.
+   * Returns whether the exception reports a missing field. Jackson notices a missing field when the
+   * parser is at the end of the enclosing object. If the object that has just ended is the value of
+   * the reported field itself, the field is present and has another fault.
    */
   private static boolean isMissing(MismatchedInputException e) {
     String field = e.getPath().isEmpty() ? null : e.getPath().getLast().getPropertyName();
@@ -181,7 +191,10 @@ public final class Json {
     };
   }
 
-  /** Lets Jackson reject null in lists, and for parameters that are not {@link Nullable}. */
+  /**
+   * Makes Jackson reject null as an element of a list, and for each constructor parameter that is
+   * not {@link Nullable}.
+   */
   public static final class DeclaredNulls extends JacksonAnnotationIntrospector {
     @Override
     public JsonSetter.Value findSetterInfo(MapperConfig<?> config, Annotated member) {

@@ -19,13 +19,17 @@ import toystore.protocol.api.Added;
 import toystore.protocol.api.Coded;
 
 /**
- * Encodes records as {@link CborRecord} describes. A field is an int, a long, a boolean, a text, an
- * id, a {@link Coded} enum, a record, a sealed interface of records, a {@link CborValue} with a
- * static method {@code read}, or a list of these. A value of a sealed interface is an array of its
- * {@link CborTag} and its record. No record may contain its own type.
+ * Encodes records as {@link CborRecord} describes. A field is an int, a long, a boolean, a string,
+ * a UUID, a {@link Coded} enum, a record, a sealed interface of records, a {@link CborValue} with a
+ * static method {@code read}, or a list of these. A value of a sealed interface is encoded as an
+ * array of two elements: its {@link CborTag} and its record. Recursive record types are not
+ * supported.
  */
 public final class RecordCodec {
-  /** No UTF-8 text contains this byte, and no CBOR value begins with it. */
+  /**
+   * The first byte of the result of {@link #addedBytes}. It is an unambiguous separator, because no
+   * UTF-8 text contains this byte, and no CBOR value begins with it.
+   */
   private static final byte BEFORE_ADDED = (byte) 0xff;
 
   private static final byte[] NOTHING = {};
@@ -52,7 +56,10 @@ public final class RecordCodec {
   private final RecordShape shape;
   private final ValueCodec[] codecs;
 
-  /** See {@link RemovedFlag}; -1 for a record without one. */
+  /**
+   * The index of the field before which the {@link RemovedFlag} is encoded, or -1 if the record has
+   * no such annotation.
+   */
   private final int removedFlag;
 
   private RecordCodec(Class<?> type) {
@@ -92,15 +99,15 @@ public final class RecordCodec {
         });
   }
 
-  /** The {@link CborTag} of a record class. */
+  /** Returns the {@link CborTag} of a record class. */
   public static byte tag(Class<?> kind) {
     return requireNonNull(kind.getAnnotation(CborTag.class), () -> kind + " has no @CborTag")
         .value();
   }
 
   /**
-   * The records of a sealed interface, also those of the sealed interfaces within it. A record
-   * without a tag is left out, because it is sent in another form.
+   * Returns the record classes that implement a sealed interface, directly or through a sealed
+   * subinterface. A record without a {@link CborTag} is left out, because it has another encoding.
    */
   static Stream<Class<?>> taggedKinds(Class<?> type) {
     return type.isSealed()
@@ -108,15 +115,19 @@ public final class RecordCodec {
         : Stream.<Class<?>>of(type).filter(kind -> kind.isAnnotationPresent(CborTag.class));
   }
 
-  /** The decoder for the record of a sealed interface with this tag, or null if none has it. */
+  /**
+   * Returns the decoder for the record that implements a sealed interface and has this tag, or null
+   * if no record has the tag.
+   */
   public static <T> @Nullable CborDecoder<T> decoder(Class<T> sealed, int tag) {
     Class<?> kind = KINDS.get(sealed).get(tag);
     return kind == null ? null : in -> sealed.cast(read(in, kind));
   }
 
   /**
-   * The bytes with which a hash covers the {@link Added} fields of a record: none if all are null,
-   * otherwise 0xff and an array of these fields up to the last one with a value.
+   * Returns the bytes that represent the {@link Added} fields of a record in the input of a hash.
+   * The result is empty if all added fields are null. Otherwise it is the byte 0xff, followed by a
+   * CBOR array of the added fields up to the last one that has a value.
    */
   public static byte[] addedBytes(Record record) {
     RecordCodec codec = CODECS.get(record.getClass());
@@ -151,7 +162,8 @@ public final class RecordCodec {
     int count = 0;
     for (; in.hasElement(size, count); count++) {
       if (count == removedFlag && (size < 0 || count + 1 < size) && in.skipTrue()) {
-        // The size of an array of indefinite length stays negative.
+        // The removed flag does not count as a field. For an array of indefinite length, size is
+        // already negative and stays so.
         size--;
       }
       if (count < values.length) {
@@ -178,7 +190,10 @@ public final class RecordCodec {
     }
   }
 
-  /** Calls the method {@code static T read(CborReader)} of a type that encodes itself. */
+  /**
+   * Returns a decoder that calls the method {@code static T read(CborReader)} of a type that
+   * encodes itself.
+   */
   private static CborDecoder<?> ownDecoder(Class<?> type) {
     try {
       return MethodHandleProxies.asInterfaceInstance(

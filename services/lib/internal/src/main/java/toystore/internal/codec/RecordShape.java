@@ -23,11 +23,14 @@ public final class RecordShape {
   /**
    * One component of the record.
    *
-   * @param column the name in snake case, as SQL and CSV have it
+   * @param column the name in snake case, as it is used for SQL and CSV columns
    * @param nullable whether the encoded value can be null
    */
   public record Field(String column, Type type, boolean nullable, Method accessor) {
-    /** The value to encode for this field of a record. An added flag that is false gives null. */
+    /**
+     * Returns the value to encode for this field of a record. Returns null for an {@link Added}
+     * boolean that is false.
+     */
     public @Nullable Object of(Object record) {
       try {
         Object value = accessor.invoke(record);
@@ -67,7 +70,7 @@ public final class RecordShape {
     constructor.setAccessible(true);
   }
 
-  /** The shape of a record class, which is computed once. */
+  /** Returns the shape of a record class. The shape is computed once and then cached. */
   public static RecordShape of(Class<?> type) {
     return SHAPES.get(type);
   }
@@ -87,12 +90,15 @@ public final class RecordShape {
     return fields;
   }
 
-  /** The number of fields before the first {@link Added} one. */
+  /** Returns the number of fields before the first {@link Added} field. */
   public int required() {
     return required;
   }
 
-  /** The number of fields of a record, without the added ones at its end that are null. */
+  /**
+   * Returns the number of fields to encode for a record: all fields except the trailing added
+   * fields that are null.
+   */
   int used(Object record) {
     int used = fields.size();
     while (used > required && fields.get(used - 1).of(record) == null) {
@@ -101,7 +107,7 @@ public final class RecordShape {
     return used;
   }
 
-  /** Whether an {@link Added} field has a value, at any depth of records and lists. */
+  /** Returns whether any {@link Added} field has a value, also in nested records and lists. */
   public static boolean usesAddedFields(@Nullable Object value) {
     if (value instanceof Record) {
       RecordShape shape = of(value.getClass());
@@ -111,7 +117,10 @@ public final class RecordShape {
     return value instanceof List<?> list && list.stream().anyMatch(RecordShape::usesAddedFields);
   }
 
-  /** Calls the canonical constructor with one value for each field, and throws what it throws. */
+  /**
+   * Calls the canonical constructor with one value for each field. Rethrows any exception of the
+   * constructor.
+   */
   public Object create(@Nullable Object[] values) {
     for (int i = required; i < values.length; i++) {
       if (values[i] == null && fields.get(i).isAddedFlag()) {

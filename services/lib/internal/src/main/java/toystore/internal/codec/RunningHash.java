@@ -23,7 +23,7 @@ public final class RunningHash {
 
   private final MessageDigest digest = Sha256.newDigest();
 
-  /** The value that the first row uses as its previous hash. */
+  /** Returns the value that the first row uses as its previous hash. */
   public static byte[] initial() {
     return new byte[BYTES];
   }

@@ -34,8 +34,9 @@ public final class StrictMapper {
     return builder
         .annotationIntrospector(
             AnnotationIntrospector.pair(new Declarations(), builder.annotationIntrospector()))
-        // Stored bytes and their hashes have the fields in the order of their declaration. They
-        // name an enum's constant by its declaration too, whatever its toString shows to users.
+        // Stored bytes and their hashes depend on the next two settings. Fields are written in the
+        // order of their declaration. An enum constant is written with its declared name, not with
+        // the text that toString shows to users.
         .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
         .disable(EnumFeature.READ_ENUMS_USING_TO_STRING, EnumFeature.WRITE_ENUMS_USING_TO_STRING)
         .enable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
@@ -55,9 +56,9 @@ public final class StrictMapper {
         .build();
   }
 
-  /** Tells Jackson what the declarations of records say. */
+  /** Teaches Jackson the meaning of the annotations {@link CborTag} and {@link Added}. */
   private static final class Declarations extends NopAnnotationIntrospector {
-    /** A sealed interface has the same kinds as in CBOR. */
+    /** Returns the subtypes of a sealed interface: the same tagged records as in CBOR. */
     @Override
     public @Nullable List<NamedType> findSubtypes(MapperConfig<?> config, Annotated type) {
       return type.getRawType().isSealed()
@@ -65,13 +66,13 @@ public final class StrictMapper {
           : null;
     }
 
-    /** Only an {@link Added} field may be missing. */
+    /** Marks every field as required, except an {@link Added} field. */
     @Override
     public Boolean hasRequiredMarker(MapperConfig<?> config, AnnotatedMember member) {
       return !member.hasAnnotation(Added.class);
     }
 
-    /** An added flag is left out while it is false. */
+    /** Omits an {@link Added} boolean from the output if it is false. */
     @Override
     public JsonInclude.Value findPropertyInclusion(MapperConfig<?> config, Annotated member) {
       return isAddedFlag(member)
@@ -79,7 +80,7 @@ public final class StrictMapper {
           : JsonInclude.Value.empty();
     }
 
-    /** An added flag that is missing is false. */
+    /** Reads a missing {@link Added} boolean as false. */
     @Override
     public JsonSetter.Value findSetterInfo(MapperConfig<?> config, Annotated member) {
       return isAddedFlag(member)

@@ -1,4 +1,4 @@
-/** The encodings of values: strict JSON, and CBOR without reflection. */
+/** The encodings of values: strict JSON, and CBOR with its own reader and writer. */
 @NullMarked
 package toystore.internal.codec;
 

@@ -40,31 +40,39 @@ public final class ApiException extends RuntimeException {
     return problem;
   }
 
-  /** The reason for status 409, or null if the error has none. */
+  /** Returns the machine-readable reason for status 409, or null if the error has none. */
   public @Nullable Refusal refusal() {
     return refusal;
   }
 
-  /** An error that also has the fields of a refusal, unless that is null. */
+  /**
+   * Returns an error whose body also contains the fields of {@code refusal}, if that is not null.
+   */
   public static ApiException refused(ApiProblem problem, @Nullable Refusal refusal) {
     ApiException error = new ApiException(problem);
     error.refusal = refusal;
     return error;
   }
 
-  /** The further fields of an error that is no refusal, by their names in JSON. */
+  /**
+   * Returns the additional fields of the error's body, by their JSON names. An error with a {@link
+   * #refusal} has no such fields.
+   */
   public Map<String, String> fields() {
     return fields;
   }
 
-  /** An error with one further field. */
+  /** Returns an error whose body has one additional field. */
   public static ApiException withField(int status, String message, String name, String value) {
     ApiException error = new ApiException(status, message);
     error.fields = Map.of(name, value);
     return error;
   }
 
-  /** The error for a purchase without a customer of a product that has a limit. */
+  /**
+   * Returns the error for a request that has no customer, although the product or pool has a limit
+   * for each customer.
+   */
   public static ApiException needsCustomer(String name) {
     return new ApiException(
         new ApiProblem(
@@ -74,7 +82,9 @@ public final class ApiException extends RuntimeException {
             null));
   }
 
-  /** The error for a request whose key another request has used. */
+  /**
+   * Returns the error for a request whose idempotency key was already used by a different request.
+   */
   public static ApiException keyReused() {
     return new ApiException(
         422, "this Idempotency-Key was used for a request with another body; use a new key");
@@ -95,17 +105,18 @@ public final class ApiException extends RuntimeException {
     return new ApiException(new ApiProblem(404, message, requested, suggestion));
   }
 
-  /** The error for a product that is no longer sold. */
+  /** Returns the error for a product that is no longer sold. */
   public static ApiException retired(String name) {
     return new ApiException(
         new ApiProblem(410, "the product '" + name + "' is no longer sold", name, null));
   }
 
   /**
-   * The error for an order that the store no longer has. It names the number as requested, by which
-   * a reader of the feed tells it from a place that a restore has lost.
+   * Returns the error, with status 410, for an order that was archived and dropped from the store.
+   * The field "requested" contains the order's number. A reader of the feed uses that field to
+   * distinguish this error from the error for a cursor that a restore has made invalid.
    *
-   * @param firstKept the number of the first order that the store has
+   * @param firstKept the number of the first order that the store still has
    */
   public static ApiException archived(long number, long firstKept) {
     String message =
@@ -117,14 +128,20 @@ public final class ApiException extends RuntimeException {
     return new ApiException(503, message);
   }
 
-  /** An error with status 503 that has another message for a request without an Idempotency-Key. */
+  /**
+   * Returns an error with status 503 and two messages: one for a request with an Idempotency-Key,
+   * and one for a request without it.
+   */
   public static ApiException unavailableWithKey(String message, String messageWithoutKey) {
     ApiException error = unavailable(message);
     error.withoutKey = new ApiProblem(503, messageWithoutKey);
     return error;
   }
 
-  /** What a request without a key gets instead of {@link #problem}, or null if it gets the same. */
+  /**
+   * Returns the error that a request without an Idempotency-Key gets instead of {@link #problem},
+   * or null if all requests get the same error.
+   */
   public @Nullable ApiProblem withoutKey() {
     return withoutKey;
   }

@@ -32,21 +32,21 @@ public final class ApiPaths {
   public static final String LOST_PERIODS = "/lost-periods";
   public static final String SALES_REPORT = "/reports/sales";
 
-  /** Follows the path of an order. */
+  /** A suffix for the path of an order. */
   public static final String CANCELLATIONS = "/cancellations";
 
-  /** Follows the path of an order. */
+  /** A suffix for the path of an order. */
   public static final String PAYOUTS = "/payouts";
 
-  /** Follows the path of a pool. */
+  /** A suffix for the path of a pool. */
   public static final String CALL_OFF = "/call-off";
 
-  /** Follows the path of an order. */
+  /** A suffix for the path of an order. */
   public static final String EXCHANGES = "/exchanges";
 
   public static final String STATUS = "/status";
 
-  /** The path at which a front end returns the answers of all nodes. */
+  /** The path at which a front end returns the statuses of all nodes. */
   public static final String CLUSTER = "/cluster";
 
   /** The path at which a front end sends events for as long as the client listens. */
@@ -58,7 +58,7 @@ public final class ApiPaths {
    */
   public static final int PRODUCT_PAGE = 1_000;
 
-  /** The path at which a front end changes products, and returns the record of all changes. */
+  /** The path at which a front end changes products, and returns the products' change history. */
   public static final String PRODUCT_CHANGES = "/product-changes";
 
   /** The path at which every node returns metrics for Prometheus, on its observe port. */
@@ -71,7 +71,10 @@ public final class ApiPaths {
   public static final String REPLAYED = "Idempotent-Replayed";
   public static final String PRODUCT_VERSION = "Product-Version";
 
-  /** The header that tells an order from another one that has its number after a restore. */
+  /**
+   * The header with an order's proof. The proof distinguishes the order from a different order that
+   * got the same number after a restore.
+   */
   public static final String ORDER_PROOF = "Order-Proof";
 
   /** The header with the id of a request ({@link RequestIds}). */
@@ -85,22 +88,25 @@ public final class ApiPaths {
 
   private ApiPaths() {}
 
-  /** The path of a product. Special characters of the name are percent-encoded. */
+  /** Returns the path of a product. Special characters of the name are percent-encoded. */
   public static String product(String name) {
     return below(PRODUCTS, name, "the name of a product");
   }
 
-  /** The path of a checkout. */
+  /** Returns the path of a checkout. */
   public static String checkout(String id) {
     return below(CHECKOUTS, id, "the id of a checkout");
   }
 
-  /** The path of the ticket with a code. */
+  /** Returns the path of the ticket with this code. */
   public static String ticket(String code) {
     return below(TICKETS, code, "the code of a ticket");
   }
 
-  /** With an empty segment, the path would be that of the list. */
+  /**
+   * Returns the path of one item of a list. An empty segment is refused, because the result would
+   * be the path of the whole list.
+   */
   private static String below(String list, String segment, String what) {
     if (segment.isEmpty()) {
       throw new UnsendableTextException(what + " must not be empty");
@@ -109,7 +115,7 @@ public final class ApiPaths {
   }
 
   /**
-   * The path of a page of products.
+   * Returns the path of a page of products.
    *
    * @param after the name of the last product before the page, or null for the first page
    * @param limit the largest number of products in the page
@@ -121,14 +127,16 @@ public final class ApiPaths {
     return PRODUCTS + "?after=" + encode(after) + "&limit=" + limit;
   }
 
-  /** A path with these parameters, whose values are percent-encoded. */
+  /** Appends query parameters to a path, and percent-encodes their values. */
   public static String withQuery(String path, Map<String, ?> parameters) {
     StringJoiner query = new StringJoiner("&", path + "?", "").setEmptyValue(path);
     parameters.forEach((name, value) -> query.add(name + "=" + encode(String.valueOf(value))));
     return query.toString();
   }
 
-  /** An address with one more parameter, unless its value is null. */
+  /**
+   * Appends one query parameter to an address. Returns the address unchanged if the value is null.
+   */
   public static String withParameter(String address, String name, @Nullable String value) {
     return value == null
         ? address
@@ -148,7 +156,7 @@ public final class ApiPaths {
     return URLEncoder.encode(name, UTF_8).replace("+", "%20");
   }
 
-  /** The path of one pool. */
+  /** Returns the path of a pool. */
   public static String pool(String name) {
     return below(POOLS, name, "the name of a pool");
   }

@@ -28,7 +28,7 @@ public record ApiProblem(
    * @param requestId the id of the request ({@link RequestIds}), or null if it has none
    */
   public record Body(ApiProblem error, @Nullable String requestId) {
-    /** The body of a response to a message of another node, which has no id. */
+    /** Creates a body without a request id, for the response to a message from another node. */
     public Body(ApiProblem error) {
       this(error, null);
     }
@@ -65,7 +65,7 @@ public record ApiProblem(
   }
 
   private void addContext(Map<String, Object> fields, @Nullable String requestId) {
-    // A null adds no field.
+    // computeIfAbsent adds no entry for a null value.
     fields.computeIfAbsent("requested", name -> requested);
     fields.computeIfAbsent("suggestion", name -> suggestion);
     fields.computeIfAbsent("request_id", name -> requestId);

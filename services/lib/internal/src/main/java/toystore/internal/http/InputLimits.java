@@ -14,13 +14,19 @@ import toystore.protocol.api.RestockPolicy;
 public final class InputLimits {
   public static final int MAX_QUANTITY = 1_000_000;
 
-  /** The rows of a page if its request has no limit. */
+  /** The number of rows in a page if the request gives no limit. */
   public static final int DEFAULT_LIMIT = 100;
 
-  /** The longest customer or reference, in characters. */
+  /**
+   * The maximum length of a checkout's fields {@code customer} and {@code reference}, in
+   * characters.
+   */
   public static final int MAX_LABEL = 128;
 
-  /** The longest reason of a cancellation or of a correction, in characters. */
+  /**
+   * The maximum length of the reason for a cancellation or for a correction of stock, in
+   * characters.
+   */
   public static final int MAX_REASON = 500;
 
   private static final Pattern DIGITS = Pattern.compile("[0-9]{1,18}");
@@ -43,9 +49,9 @@ public final class InputLimits {
   }
 
   /**
-   * Reads the name of a policy.
+   * Parses the name of a restock policy.
    *
-   * @throws ApiException with status 400 if there is none with this name
+   * @throws ApiException with status 400 if no policy has this name
    */
   public static RestockPolicy restockPolicy(@Nullable String name) {
     return Stream.of(RestockPolicy.values())
@@ -128,7 +134,7 @@ public final class InputLimits {
   }
 
   /**
-   * Checks the largest number of rows that a page may have.
+   * Checks that the page size that a request asks for is from 1 to {@code max}.
    *
    * @throws ApiException with status 400 if the number is out of range
    */

@@ -17,10 +17,16 @@ import toystore.protocol.api.SalesQuery;
 
 /** Reads the parameters of a report. */
 public final class ReportParameters {
-  /** In a URL, a plus sign that nobody has encoded arrives as a space. */
+  /**
+   * Matches the spellings of UTC, such as {@code Z}, {@code GMT} and {@code +00:00}. It accepts a
+   * space as the sign, because an unencoded plus sign in a URL is decoded as a space.
+   */
   private static final Pattern UTC = Pattern.compile("(?i)Z|UTC?|GMT|(UTC?|GMT)?[-+ ]0?0(:?00)?");
 
-  /** The IANA database has these names, but the JDK's list does not. */
+  /**
+   * The zone names that the IANA database has but the JDK's list lacks, each with the zone that it
+   * is an alias for.
+   */
   private static final Map<String, String> UNLISTED =
       Map.of(
           "EST", "America/Panama",
@@ -28,7 +34,11 @@ public final class ReportParameters {
           "HST", "Pacific/Honolulu",
           "ROC", "Asia/Taipei");
 
-  /** One wrong character turns an offset, an abbreviation or a short city into another zone. */
+  /**
+   * Matches a zone name that ends with a city of at least five characters. Only in such a name is a
+   * typing error corrected. In an offset, an abbreviation or a short city, one wrong character can
+   * give a different zone.
+   */
   private static final Pattern LONG_CITY = Pattern.compile("\\D+/[^/\\d]{5,}");
 
   private ReportParameters() {}
@@ -47,7 +57,7 @@ public final class ReportParameters {
         parameters.apply("zone"));
   }
 
-  /** Like {@link #parse(Function)}, for the values themselves. */
+  /** Like {@link #parse(Function)}, but takes the four values directly. */
   public static SalesQuery parse(
       @Nullable String by, @Nullable String first, @Nullable String last, @Nullable String zone) {
     LocalDate from = date("from", first);
@@ -58,7 +68,10 @@ public final class ReportParameters {
     return new SalesQuery(by(by), from, to, zone(zone));
   }
 
-  /** Like {@link #parse}, for the parameters {@code day} and {@code zone}. The default is today. */
+  /**
+   * Reads the parameters {@code day} and {@code zone} of a report about one day. The default day is
+   * today.
+   */
   public static SalesQuery parseDay(Function<String, @Nullable String> parameters) {
     ZoneId zone = zone(parameters.apply("zone"));
     LocalDate day = requireNonNullElse(date("day", parameters.apply("day")), LocalDate.now(zone));
@@ -91,10 +104,10 @@ public final class ReportParameters {
   }
 
   /**
-   * Offsets other than 0 are refused: they ignore summer time, and systems disagree on the sign in
-   * UTC+1.
+   * Parses the name of a time zone. Offsets other than 0 are refused: they ignore summer time, and
+   * systems disagree on the meaning of the sign in UTC+1.
    *
-   * @param text null for UTC
+   * @param text the name, or null for UTC
    * @throws ApiException with status 400 if no zone has this name
    */
   private static ZoneId zone(@Nullable String text) {
@@ -113,7 +126,10 @@ public final class ReportParameters {
             meant(text, known)));
   }
 
-  /** Null unless all similar names have the same time. */
+  /**
+   * Returns the known zone name that the user probably meant. Returns null if no name is similar,
+   * or if the similar names belong to zones with different rules.
+   */
   private static @Nullable String meant(String text, Set<String> known) {
     int edits = LONG_CITY.matcher(text).matches() ? 1 : 0;
     List<String> similar =

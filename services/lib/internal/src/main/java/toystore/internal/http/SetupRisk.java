@@ -1,4 +1,7 @@
 package toystore.internal.http;
 
-/** A stored product or pool whose set-up the catalog would refuse today, as the API lists it. */
+/**
+ * An item of the API's list of risky sale setups: a stored product or pool whose setup the catalog
+ * would refuse as a new one.
+ */
 public record SetupRisk(String name, String message) {}

@@ -2,5 +2,8 @@ package toystore.internal.http;
 
 import toystore.protocol.api.Order;
 
-/** An {@link Order} without {@code view=full}. */
+/**
+ * The short form of an {@link Order}, which the API returns unless the request has {@code
+ * view=full}.
+ */
 public record ShortOrder(long number, String name, int quantity) {}

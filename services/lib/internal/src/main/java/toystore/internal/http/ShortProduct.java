@@ -4,10 +4,11 @@ import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
 
 /**
- * A {@link Product} without {@code view=full}, which front ends cache.
+ * The short form of a {@link Product}, which the API returns unless the request has {@code
+ * view=full}. Front ends cache this form.
  *
- * @param quantity the number of units that can be bought now. Units that are held for requests in
- *     progress, or reserved by checkouts, do not count
+ * @param quantity the number of units that can be bought now. It excludes units that are held for
+ *     requests in progress, or reserved by checkouts
  */
 public record ShortProduct(String name, Price price, long quantity) {
   /**

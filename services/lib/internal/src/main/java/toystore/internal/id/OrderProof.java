@@ -10,21 +10,29 @@ import toystore.internal.http.ApiException;
 import toystore.internal.http.ApiPaths;
 
 /**
- * Says which order a request means, because a restore gives the numbers of lost orders to new ones.
+ * An order number together with the proof that identifies the order. The number alone can be
+ * ambiguous, because a restore gives the numbers of lost orders to new orders.
  *
- * <p>The text is a digest of the order's hold. Each sale has a new hold with random bits, also one
- * that repeats a lost sale with the same key. An archived order keeps this digest, and it tells
- * nothing about a key or a checkout. Stored data and clients depend on the formula.
+ * <p>The proof is a digest of the id of the order's hold. Each sale has a new hold id with random
+ * bits, even a sale that repeats a lost sale with the same key. The store keeps the digest when it
+ * archives the order. The digest reveals nothing about a key or a checkout. The formula must not
+ * change, because stored data and clients depend on it.
  */
 public record OrderProof(long order, String text) implements CborRecord {
-  /** What a front end passes on for a read whose client has sent no proof. */
+  /**
+   * The text that a front end sends to a replica instead of a proof, for a read whose client has
+   * sent no proof.
+   */
   public static final String NONE = "none";
 
-  /** The status of a write that lacks its proof, although a lost order may have had its number. */
+  /**
+   * The HTTP status for a write that has no proof, although its order number may earlier have
+   * belonged to an order that was lost.
+   */
   public static final int MISSING = 428;
 
   /**
-   * The proof that a client has sent for an order.
+   * Parses the proof that a client has sent for an order.
    *
    * @throws ApiException with status 400 if the text cannot be a proof
    */
@@ -37,7 +45,7 @@ public record OrderProof(long order, String text) implements CborRecord {
     return new OrderProof(order, text);
   }
 
-  /** The text for the order that names this hold. */
+  /** Returns the proof of the order that has this hold id. */
   public static String ofHold(UUID hold) {
     return ofDigest(digestOfHold(hold));
   }
@@ -46,7 +54,7 @@ public record OrderProof(long order, String text) implements CborRecord {
     return HexFormat.of().toHexDigits(holdDigest);
   }
 
-  /** The first 64 bits of a SHA-256 hash. */
+  /** Returns the first 64 bits of a SHA-256 hash of the hold id. */
   public static long digestOfHold(UUID hold) {
     ByteBuffer id = ByteBuffer.wrap(CborWriter.bytes(out -> out.id(hold)));
     return ByteBuffer.wrap(new RunningHash().next(RunningHash.initial(), id)).getLong();

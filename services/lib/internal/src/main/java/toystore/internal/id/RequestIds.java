@@ -2,7 +2,7 @@ package toystore.internal.id;
 
 /**
  * Ids of requests. A client can choose the id of a request. The response repeats the id, and the
- * log refers to a failed request by its id.
+ * node's log file refers to a failed request by its id.
  */
 public final class RequestIds {
   private static final int MAX_LENGTH = 128;
@@ -10,8 +10,9 @@ public final class RequestIds {
   private RequestIds() {}
 
   /**
-   * Whether a client may choose this id. A valid id has 1 to 128 letters, digits or characters of
-   * {@code -._~+/=:@}. Therefore a line of the log that contains the id still has its usual form.
+   * Returns whether a client may choose this id. A valid id has 1 to 128 letters, digits or
+   * characters of {@code -._~+/=:@}. So an id cannot break the format of a line in the node's log
+   * file.
    */
   public static boolean isValid(String id) {
     return !id.isEmpty()

@@ -7,14 +7,14 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Creates UUIDv7 ids (RFC 9562 §5.7): 48 bits of milliseconds, a 12-bit counter, 62 random bits.
- * Time-ordered keys keep the indexes of H2 dense and its file small. The ids of one instance
- * strictly increase, even within a millisecond and when the given time goes back a little.
+ * Time-ordered ids keep the indexes of H2 dense and its file small. The ids of one instance
+ * strictly increase, even within a millisecond and when the caller's clock goes back a little.
  */
 public final class TimeOrderedIds {
   /**
-   * The longest time by which ids may be ahead of the given time. If the given time goes back by
-   * more than this, a clock that was far ahead has been corrected. New ids then contain the
-   * corrected time.
+   * How far the time in an id may be ahead of the time that the caller passes to {@link #next}. If
+   * the caller's time goes back by more than this, a clock that was far ahead has been corrected.
+   * New ids then contain the corrected time.
    */
   static final Duration MAX_AHEAD = Duration.ofMinutes(1);
 
@@ -23,9 +23,9 @@ public final class TimeOrderedIds {
   private final AtomicLong last = new AtomicLong();
 
   /**
-   * A new id.
+   * Creates an id.
    *
-   * @param timeMs milliseconds since 1970
+   * @param timeMs the current time, in milliseconds since 1970
    */
   public UUID next(long timeMs) {
     long tick =

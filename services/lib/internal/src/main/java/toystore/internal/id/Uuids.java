@@ -24,7 +24,7 @@ public final class Uuids {
   }
 
   /**
-   * Whether an id of {@link TimeOrderedIds} contains a time before the given time.
+   * Returns whether an id of {@link TimeOrderedIds} contains a time before the given time.
    *
    * @param timeMs the given time, in milliseconds since 1970
    */
@@ -33,8 +33,8 @@ public final class Uuids {
   }
 
   /**
-   * The lower bound of the ids that {@link #fresh} creates at or after a given time. An id that was
-   * created before this time is smaller than the bound.
+   * Returns the lower bound of the ids that {@link #fresh} creates at or after a given time. An id
+   * that was created before this time is smaller than the bound.
    *
    * @param timeMs the given time, in milliseconds since 1970
    */

@@ -4,27 +4,27 @@ import java.util.Map;
 import toystore.internal.codec.RunningHash;
 
 /**
- * What an order replica knows about the orders that were archived and dropped, as {@code GET
- * /archive} returns it. These orders are always the first orders of the log.
+ * An order replica's summary of the orders that were archived and dropped, as {@code GET /archive}
+ * returns it. These orders are always the oldest orders of the store.
  *
  * @param count the number of archived orders, and so the number of the first order that the replica
  *     still has
  * @param hash the running hash of the last archived order, or the hash of an empty log, in
  *     lower-case hex
- * @param checksum a checksum of everything that the replica keeps of the archived orders
+ * @param checksum a checksum of all data that the replica still keeps about the archived orders
  * @param quantities the quantity of each product in the archived orders, by canonical name
  */
 public record ArchivedOrders(long count, String hash, long checksum, Map<String, Long> quantities) {
-  /** The state of a replica that has all orders. */
+  /** The summary of a replica that has not dropped any orders. */
   public static final ArchivedOrders NONE = new ArchivedOrders(0, RunningHash.START, 0, Map.of());
 
   /** The largest number of orders that one request, and so one log entry, may drop. */
   public static final int MAX_DROPPED = 1_000;
 
   /**
-   * The first order that must stay in the store. All later ones stay with it.
+   * The first order that must not be archived. All later orders must then stay in the store too.
    *
-   * @param reason a sentence for the operator
+   * @param reason why the order is still needed, as a sentence for the operator
    */
   public record Needed(long order, String reason) {}
 

@@ -28,8 +28,8 @@ public final class CacheLeaseMessages {
   /**
    * A message from the catalog to a front end that grants a lease.
    *
-   * @param lengthMs how long the lease is valid, in milliseconds, counted from the moment when the
-   *     front end <em>sent</em> the renewal
+   * @param lengthMs how long the lease is valid, in milliseconds, counted from the time at which
+   *     the front end <em>sent</em> the renewal
    * @param continued true if the catalog has sent every invalidation since the session began; if
    *     false, the front end must empty its cache and begin a new session
    * @param catalog the id of the catalog process, which chooses a new id whenever it starts

@@ -3,9 +3,10 @@ package toystore.internal.message;
 import java.util.List;
 
 /**
- * The members of a group that count for a majority.
+ * The voting members of a group, of which a majority is needed to commit.
  *
- * @param members the names, ordered by id. Empty if the answering node does not know them yet
+ * @param members the names of the members, ordered by id. Empty if the answering node does not know
+ *     them yet
  */
 public record GroupMembers(List<String> members) {
   public GroupMembers {

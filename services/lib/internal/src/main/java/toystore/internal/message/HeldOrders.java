@@ -4,11 +4,11 @@ import java.util.List;
 import toystore.internal.stored.order.LoggedOrder;
 
 /**
- * The orders that one replica has.
+ * A page of the orders that one replica stores.
  *
- * @param count the number of its orders, with the archived ones
- * @param archived the number of its first orders that it has dropped for an archive
- * @param page the requested part of the others, sorted by number
+ * @param count the number of all its orders, including the archived ones
+ * @param archived the number of its oldest orders that it has dropped because they are archived
+ * @param page the requested orders among those that are not archived, sorted by number
  */
 public record HeldOrders(long count, long archived, List<LoggedOrder> page) {
   public HeldOrders {

@@ -23,11 +23,11 @@ import toystore.db.log.framing.LengthPrefix;
  * response  HTTP status (2 bytes), length of leader (1 byte), leader (UTF-8), body
  * </pre>
  *
- * <p>A purchase needs three exchanges of a request and a response. For an exchange of 150 bytes,
- * each node runs a tenth of the code that HTTP would need. Because the JVM compiles less code, a
- * node also reaches its full speed sooner after a start.
+ * <p>A purchase needs three round trips. For a round trip of 150 bytes, each node runs a tenth of
+ * the code that HTTP would need. Because the JVM compiles less code, a node also reaches its full
+ * speed sooner after a start.
  *
- * <p>These frames gain 13 % over HTTP on the same blocking sockets.
+ * <p>These frames are 13 % faster than HTTP on the same blocking sockets.
  */
 public final class MessageFrames {
   /**
@@ -55,7 +55,7 @@ public final class MessageFrames {
    */
   public record Request(String path, byte[] body) {}
 
-  /** The bytes that a node sends first on a connection for messages. */
+  /** Returns the bytes that a node sends first on a connection for messages. */
   public static byte[] preamble() {
     return PREAMBLE.getBytes(US_ASCII);
   }

@@ -9,18 +9,20 @@ import toystore.protocol.api.Added;
  * apply to the node, or that the node does not know, are null. Times are on the wall clock of the
  * node, in milliseconds since 1970.
  *
+ * <p>The last three fields are sent only if the caller asks for the full view of the status,
+ * because older nodes refuse a status with an unknown field.
+ *
  * @param engine the engine of the replicated log: "builtin" or "ratis"
- * @param leaderSinceMs the time at which this node learned that the leader in its status leads
+ * @param leaderSinceMs the time at which this node learned who the current leader is
  * @param heartbeatAgeMs how many milliseconds ago this follower received the last message from its
  *     leader
  * @param transferObstacle why this leader does not transfer leadership to the member with the
  *     highest id now; null if this node does not lead or is about to transfer leadership
- * @param busy null unless the node is a busy front end. Only the full view of a status has this
- *     field, because older nodes refuse a status with an unknown field
- * @param lostFiles null unless this replica refuses changes because it or another one has lost its
- *     files; then it says which. Only the full view has this field
- * @param salesStopped null unless this order replica knows that the store has gone back; then it
- *     says so. Only the full view has this field
+ * @param busy null unless the node is a busy front end
+ * @param lostFiles a sentence that says which replica has lost its files, if this replica refuses
+ *     changes for that reason; otherwise null
+ * @param salesStopped a sentence that says why sales are stopped, if this order replica knows that
+ *     the store was rolled back; otherwise null
  */
 public record NodeDetails(
     @Nullable String engine,
@@ -35,14 +37,14 @@ public record NodeDetails(
     @Added @Nullable String lostFiles,
     @Added @Nullable String salesStopped) {
 
-  /** A node about which nothing is known. */
+  /** The details of a node about which nothing is known. */
   public static final NodeDetails NONE =
       new NodeDetails(null, null, null, null, null, null, null, null, null, null, null);
 
   /**
-   * A front end is busy if it is ready and has many sales at once. This is no failure.
+   * The state of a front end that is ready, but handles many sales at once. This is not a failure.
    *
-   * @param waiting the number of sales that wait for their turn to begin
+   * @param waiting the number of sales that are queued and have not begun yet
    */
   public record Busy(int waiting) {}
 
@@ -87,7 +89,7 @@ public record NodeDetails(
    */
   public record Purchases(long count, double totalMs) {}
 
-  /** Returns the same details of a catalog, with its last restock. */
+  /** Returns a copy of a catalog's details with its last restock. */
   public NodeDetails withRestock(@Nullable Restock last) {
     return new NodeDetails(
         engine,
@@ -103,7 +105,7 @@ public record NodeDetails(
         salesStopped);
   }
 
-  /** Returns the same details of an order replica, with the reason why it sells nothing. */
+  /** Returns a copy of an order replica's details with the reason why its sales are stopped. */
   public NodeDetails withSalesStopped(String why) {
     return new NodeDetails(
         engine,
@@ -119,7 +121,7 @@ public record NodeDetails(
         why);
   }
 
-  /** Returns the same details without the fields that only the full view has. */
+  /** Returns a copy without the fields that only the full view of a status has. */
   NodeDetails plain() {
     return new NodeDetails(
         engine,

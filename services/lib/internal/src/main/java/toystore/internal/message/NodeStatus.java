@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *     leader; null if unknown
  * @param commitIndex the highest Raft index that this node knows to be committed
  * @param appliedIndex the Raft index of the last entry that this node applied
- * @param orders the number of orders in the log of this replica
+ * @param orders the number of orders in the order log of this replica
  * @param hash the running hash of the order log, in lower-case hex
  * @param missed a sentence that says which orders this replica had missed when it started, and
  *     which node sent these orders
@@ -41,7 +41,7 @@ public record NodeStatus(
   /** The state of a node that has been ready, and now waits for a leader. */
   public static final String WAITING = "waiting";
 
-  /** The status of a node that has no replicated log, or has not opened it yet. */
+  /** Returns the status of a node that has no Raft log, or has not opened it yet. */
   public static NodeStatus withoutLog(
       String node,
       String role,
@@ -76,12 +76,13 @@ public record NodeStatus(
    * @param lag the number of committed log entries that the follower lacks, or null if the follower
    *     has not answered this leader yet
    * @param answerAgeMs how many milliseconds ago the follower last answered, or null if unknown
-   * @param roundTripMs how many milliseconds the last request took that the follower answered, or
-   *     null if unknown. If the request contained log entries, this time includes their fsync
+   * @param roundTripMs the round-trip time of the last request that the follower answered, in
+   *     milliseconds, or null if unknown. If the request contained log entries, this time includes
+   *     their fsync
    */
   public record PeerLag(
       String node, @Nullable Long lag, @Nullable Long answerAgeMs, @Nullable Double roundTripMs) {
-    /** A follower of which only the lag is known. */
+    /** Describes a follower of which only the lag is known. */
     public PeerLag(String node, long lag) {
       this(node, lag, null, null);
     }

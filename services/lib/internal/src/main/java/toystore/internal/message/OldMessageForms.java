@@ -18,16 +18,22 @@ import toystore.internal.stored.step.BasketHold;
 import toystore.protocol.api.Price;
 
 /**
- * The messages that release 2.0.0 knows only in another form than the array of their fields. Nodes
- * send the old form and read both. So the next release can send the plain form, and the one after
- * it can delete this class.
+ * Encodes and decodes the messages for which release 2.0.0 has a special encoding, the <em>old
+ * form</em>. The usual encoding, the <em>plain form</em>, is an array of the record's fields. Nodes
+ * send the old form and read both forms. So the next release can send the plain form, and the
+ * release after that can delete this class.
  */
 final class OldMessageForms {
-  /** Release 2.0.0 recognises {@link PurchaseRequest.NeedsCustomer} by this sentence. */
+  /**
+   * The old form of {@link PurchaseRequest.NeedsCustomer}. Release 2.0.0 recognises it by this
+   * exact text.
+   */
   private static final PurchaseRequest.Answer NEEDS_CUSTOMER =
       new PurchaseRequest.Undecided("the product has a limit, so a purchase needs a customer");
 
-  /** Release 2.0.0 recognises {@link BasketHold.NotInTurn} by this sentence. */
+  /**
+   * The old form of {@link BasketHold.NotInTurn}. Release 2.0.0 recognises it by this exact text.
+   */
   private static final BasketHold.Answer NOT_IN_TURN =
       new BasketHold.Denied(new CheckoutAnswer.Undecided("a pool has got a queue"));
 
@@ -66,8 +72,9 @@ final class OldMessageForms {
   }
 
   /**
-   * Returns null unless the bytes are an old form of this type. No bytes have one meaning in the
-   * old form and another in the plain one.
+   * Decodes a message in its old form. Returns null if the bytes are not an old form of this type.
+   * It is safe to try the old form first, because no bytes mean one thing in the old form and
+   * another thing in the plain form.
    */
   static <T> @Nullable T read(byte[] bytes, Class<T> type) {
     CborDecoder<?> decoder = DECODERS.get(type);
@@ -138,7 +145,10 @@ final class OldMessageForms {
     }
   }
 
-  /** The old forms have an empty text for null, because no product has an empty name. */
+  /**
+   * Reads a product name that can be null. The old forms encode null as an empty string, which is
+   * unambiguous because no product has an empty name.
+   */
   private static @Nullable String textOrNull(CborReader in) throws IOException {
     String text = in.text();
     return text.isEmpty() ? null : text;

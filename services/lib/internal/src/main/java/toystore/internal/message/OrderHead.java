@@ -1,14 +1,17 @@
 package toystore.internal.message;
 
 /**
- * Where the orders and the journal end after one entry of the order log.
+ * The end of the orders and of the journal, after a replica has applied one entry of the order log.
  *
+ * @param index the Raft index of that entry
+ * @param orders the number of orders
  * @param orderHash the running hash of the last order
+ * @param records the number of journal records
  * @param recordHash the running hash of the last record
  */
 public record OrderHead(
     long index, long orders, String orderHash, long records, String recordHash) {
-  /** Whether both have the same orders and records. */
+  /** Returns whether this head and another head describe the same orders and records. */
   public boolean hasSameRows(OrderHead other) {
     return orderHash.equals(other.orderHash) && recordHash.equals(other.recordHash);
   }

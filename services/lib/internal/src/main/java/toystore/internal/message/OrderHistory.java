@@ -5,7 +5,8 @@ import org.jspecify.annotations.Nullable;
 import toystore.internal.stored.order.LoggedOrder;
 
 /**
- * What one order replica knows about the origin of an order, as {@code GET /log/NUMBER} returns it.
+ * One order replica's information about the origin of an order, as {@code GET /log/NUMBER} returns
+ * it.
  *
  * @param orders the number of orders that this replica has
  * @param order the row of the order, or null if this replica does not have the order

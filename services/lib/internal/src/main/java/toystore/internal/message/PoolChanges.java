@@ -11,23 +11,27 @@ import toystore.internal.stored.checkout.ByteBudget;
 import toystore.internal.time.Deadline;
 
 /**
- * The messages with which the order leader keeps a copy of the <em>shared rows</em>: the pools, and
- * the products that use one or have ever used one (docs/internals/design/pools.md).
+ * The messages with which the order leader keeps its copy of the catalog's <em>shared rows</em> up
+ * to date. The shared rows are the pools, and the products that use a pool or have ever used one
+ * (docs/internals/design/pools.md).
  */
 public final class PoolChanges {
 
   private PoolChanges() {}
 
   /**
-   * Asks for the shared rows that have changed.
+   * Asks the catalog leader for the shared rows that have changed since the previous page.
    *
-   * @param epoch the epoch of the last page, or null
-   * @param after the value of {@code last} in that page
-   * @param current whether the answer must be linearizable, with the stock compared with the order
-   *     log and all due sale times logged
-   * @param asked names of other rows, which are published before the answer
-   * @param contended whether a turn waits for open holds, so that the old ones are doubtful
-   * @param lengths all queues in which somebody waits, or null if this request does not tell
+   * @param epoch the epoch of the previous page, or null to get all shared rows
+   * @param after the value of {@code last} in the previous page
+   * @param current whether the answer must be linearizable. The catalog then first waits until its
+   *     stock has been compared with the order log, and logs all openings and closes that are due
+   * @param asked the names of additional rows that the order leader wants, even if they are not
+   *     shared. The catalog publishes their state to the front ends before it answers
+   * @param contended whether a waiting checkout cannot get its turn until open holds are decided.
+   *     The catalog then asks the order log to decide its older open holds early
+   * @param lengths the lengths of all queues that are not empty, or null if this request does not
+   *     report them
    */
   public record Since(
       @Nullable UUID epoch,
@@ -42,12 +46,15 @@ public final class PoolChanges {
   public record Length(String pool, int waiting) {}
 
   /**
-   * The rows that have changed, within one {@link ByteBudget}.
+   * A page of the shared rows that have changed. Its size is limited by one {@link ByteBudget}.
    *
-   * @param epoch names the catalog's numbering of changes. If it is another one than in the
-   *     request, the page begins with the first of all shared rows
-   * @param complete whether the copy equals one state of the catalog after this page
-   * @param asked those of the asked rows that exist and are not shared; only in a complete page
+   * @param epoch identifies the catalog's numbering of changes. If it differs from the epoch in the
+   *     request, the page starts again with the first of all shared rows
+   * @param last the number of the last change that this page covers
+   * @param complete whether this is the final page, after which the order leader's copy equals one
+   *     state of the catalog
+   * @param asked the rows from {@link Since#asked} that exist and are not shared. Only a complete
+   *     page contains them
    */
   public record Page(UUID epoch, long last, boolean complete, List<Stock> rows, List<Stock> asked)
       implements CborRecord {}
@@ -76,7 +83,7 @@ public final class PoolChanges {
     /**
      * Reads all changes into the copy; see {@link Since} for the parameters.
      *
-     * @return those of the asked rows that exist and are not shared
+     * @return the rows named in {@code asked} that exist and are not shared
      */
     public List<Stock> read(
         boolean current,
@@ -99,7 +106,7 @@ public final class PoolChanges {
       return page.asked();
     }
 
-    /** Lets the next read begin with the first of all rows. */
+    /** Makes the next read empty the copy and fetch all shared rows again. */
     public void rewind() {
       epoch = null;
     }

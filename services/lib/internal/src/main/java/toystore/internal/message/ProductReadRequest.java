@@ -21,7 +21,7 @@ public record ProductReadRequest(List<String> names) implements CborRecord {
   }
 
   /**
-   * The published state of one product.
+   * The state of one product that clients may currently see.
    *
    * @param product the product and its version, or null if no product has the requested name
    * @param cacheable false while the catalog is sending invalidations of the product. In this case,

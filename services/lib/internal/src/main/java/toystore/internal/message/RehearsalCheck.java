@@ -1,19 +1,21 @@
 package toystore.internal.message;
 
 /**
- * A front end asks another node whether a rehearsal would disturb it
+ * A request in which a front end asks another node whether a rehearsal would disturb it. A
+ * rehearsal warms up the JVMs before a sale opens, with simulated purchases in a throwaway store
  * (docs/internals/design/opening.md).
  *
- * @param portBase identifies the rehearsal of the sender, as in its {@link RehearsalCue}
+ * @param portBase identifies the sender's rehearsal, as in its {@link RehearsalCue}
  */
 public record RehearsalCheck(int portBase) {
   /**
-   * What a node says of itself.
+   * The state of the node that was asked.
    *
-   * @param serves whether the node has a real request, or has just had one
+   * @param serves whether the node is handling a real request, or has just handled one
    * @param lacksHeap whether more than half of its heap is in use
    * @param rehearses whether it takes part in another rehearsal, or is about to begin one
-   * @param waits whether it is a front end that has yet to rehearse before an opening
+   * @param waits whether it is a front end that still has to run its own rehearsal before a sale
+   *     opens
    */
   public record Answer(boolean serves, boolean lacksHeap, boolean rehearses, boolean waits) {}
 }

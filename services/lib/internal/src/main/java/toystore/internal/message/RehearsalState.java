@@ -5,17 +5,18 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The present or last rehearsal of a front end.
+ * The state of a front end's current or most recent rehearsal. A rehearsal warms up the JVMs before
+ * a sale opens, with simulated purchases in a throwaway store (docs/internals/design/opening.md).
  *
- * @param reason why it waits, pauses or was given up; otherwise null
- * @param requests the requests that the throwaway store has answered with success
- * @param seconds how long it has run, without its pauses
+ * @param reason why the rehearsal waits, pauses or was given up; otherwise null
+ * @param requests the number of requests that the throwaway store has answered successfully
+ * @param seconds how long the rehearsal has run, without its pauses
  */
 public record RehearsalState(
     String node, Phase phase, @Nullable String reason, long requests, long seconds) {
   public static final Duration LONGEST = Duration.ofSeconds(90);
 
-  /** How far a rehearsal is. */
+  /** The phases of a rehearsal. */
   public enum Phase {
     @JsonProperty("none")
     NONE,
@@ -30,7 +31,7 @@ public record RehearsalState(
     @JsonProperty("given-up")
     GIVEN_UP;
 
-    /** Whether the throwaway store exists. */
+    /** Returns whether the throwaway store exists in this phase. */
     public boolean hasCopies() {
       return this == RUNNING || this == PAUSED;
     }
@@ -40,12 +41,12 @@ public record RehearsalState(
     }
   }
 
-  /** A state without any progress. */
+  /** Returns a state with no requests and no running time. */
   public static RehearsalState of(String node, Phase phase, @Nullable String reason) {
     return new RehearsalState(node, phase, reason, 0, 0);
   }
 
-  /** The state in words, beginning with the name of the front end. */
+  /** Describes this state in a sentence that begins with the name of the front end. */
   public String sentence() {
     String done = requests + " requests in " + seconds + " s";
     return node

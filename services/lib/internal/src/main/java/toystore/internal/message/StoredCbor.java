@@ -10,10 +10,12 @@ import tools.jackson.dataformat.cbor.CBORWriteFeature;
 import toystore.internal.codec.StrictMapper;
 
 /**
- * Holds the mapper for CBOR, which is created on first use because the creation takes long.
+ * Holds Jackson's mapper for CBOR. The mapper is created on first use, because its creation is
+ * slow.
  *
- * <p>Replicas store the mapper's bytes and compare their hashes, also with replicas of another
- * release. So the mapper must keep the store's form wherever Jackson's default differs from it.
+ * <p>Replicas store the bytes that this mapper writes, and compare hashes of these bytes with
+ * replicas that may run another release. So the encoding must never change, and the mapper
+ * overrides each default of Jackson that differs from the stored encoding.
  */
 final class StoredCbor {
   /**
@@ -24,8 +26,8 @@ final class StoredCbor {
       StrictMapper.build(
           CBORMapper.builder(
               CBORFactory.builder()
-                  // In the store's form, a negative number of over 64 bits is off by one from the
-                  // standard.
+                  // In the stored encoding, a negative number of over 64 bits is off by one from
+                  // the standard encoding.
                   .disable(CBORWriteFeature.ENCODE_USING_STANDARD_NEGATIVE_BIGINT_ENCODING)
                   .disable(CBORReadFeature.DECODE_USING_STANDARD_NEGATIVE_BIGINT_ENCODING)
                   .addDecorator((_, out) -> new RecordsWithoutLength(out))
@@ -33,7 +35,10 @@ final class StoredCbor {
 
   private StoredCbor() {}
 
-  /** Writes a record that has the shape of an array with an end mark, and not with its length. */
+  /**
+   * Writes a record that Jackson serializes as an array with an indefinite length: the array has an
+   * end marker instead of a length prefix.
+   */
   private static final class RecordsWithoutLength extends JsonGeneratorDelegate {
     RecordsWithoutLength(JsonGenerator out) {
       super(out);

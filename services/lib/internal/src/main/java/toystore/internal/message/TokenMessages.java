@@ -9,30 +9,41 @@ import toystore.internal.stored.token.StoredToken;
 import toystore.internal.stored.token.TokenChange;
 import toystore.internal.stored.token.TokenTable;
 
-/** What front ends and toyctl exchange with the order leader about tokens. */
+/**
+ * The messages about access tokens that front ends and toyctl exchange with the order leader.
+ *
+ * <p>A store first keeps its tokens in the file {@code tokens} of each host. In the
+ * <em>takeover</em>, the order leader copies them into the order log, and the files are ignored
+ * from then on.
+ */
 public final class TokenMessages {
-  /** A front end accepts tokens for this long after it has sent a poll that was answered. */
+  /**
+   * How long a front end keeps accepting the tokens that it knows, counted from the time at which
+   * it sent its last answered poll.
+   */
   public static final Duration LEASE = Duration.ofSeconds(10);
 
   private TokenMessages() {}
 
   /**
-   * A front end asks for the valid tokens.
+   * A request in which a front end asks for the valid tokens.
    *
-   * @param tag the {@link TokenTable#tag} of the tokens that it uses
-   * @param file the content of its file {@code tokens}; null after the takeover, or if it cannot
-   *     read the file
-   * @param changes what toyctl has changed on its host without the log
+   * @param tag the {@link TokenTable#tag} of the tokens that the front end currently uses
+   * @param file the content of the front end's file {@code tokens}; null after the takeover, or if
+   *     the front end cannot read the file
+   * @param changes the changes of tokens that toyctl has made locally on the front end's host, and
+   *     that the order log may not contain yet
    */
   public record Poll(
       String frontEnd, String tag, @Nullable List<StoredToken> file, List<TokenChange> changes)
       implements CborRecord {}
 
   /**
-   * The answer to a poll. After the takeover, the log has all changes of the poll.
+   * The answer to a poll. After the takeover, an answer also confirms that the order log contains
+   * all changes that the poll has sent.
    *
-   * @param tag empty before the takeover
-   * @param tokens null if the poll had the same tag
+   * @param tag the tag of the current tokens; empty before the takeover
+   * @param tokens the current tokens, or null if the poll had the same tag
    */
   @RemovedFlag(before = 0)
   public record Answer(String tag, @Nullable List<StoredToken> tokens)
@@ -41,9 +52,9 @@ public final class TokenMessages {
   public record Listing(List<StoredToken> tokens) {}
 
   /**
-   * The log has a change.
+   * The answer to a change of tokens, after the change is committed to the order log.
    *
-   * @param behind the front ends that may still use earlier tokens
+   * @param behind the names of the front ends that may still use the tokens from before the change
    */
   public record Changed(List<String> behind) {}
 }
