@@ -14,17 +14,21 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
 /**
- * Checks that an archive and a store together contain every order. The running hash must lead from
- * order 0 through the files of the archive to the first order that the store still has.
+ * Checks that an archive and a store together contain every order. Each order has a running hash,
+ * which also covers all earlier orders. This hash chain must lead from order 0 through the files of
+ * the archive to the first order that the store still has.
  */
 public final class ArchiveContinuity {
   private ArchiveContinuity() {}
 
   /**
-   * Reads all files of an archive, and compares them with a replica.
+   * Reads all files of an archive, and checks that they contain the orders that a replica has
+   * dropped.
    *
-   * @param archived what the replica knows about the orders that it has dropped
-   * @param firstKept the first order that the replica has, or no order if it has none
+   * @param archived the replica's summary of the dropped orders: their number, last hash and
+   *     quantities
+   * @param firstKept a list with the first order that the replica still has, or an empty list if it
+   *     has no orders
    * @param onOrder receives each order of the archive after its hash was checked
    * @throws ToyctlException if the check fails
    */

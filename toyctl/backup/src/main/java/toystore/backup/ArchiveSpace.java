@@ -9,19 +9,31 @@ import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
-/** Checks that the H2 files can grow while they drop orders. A full disk halts its replicas. */
+/**
+ * Checks that the order replicas have enough disk space for archiving. Their H2 files grow while
+ * they drop orders, and a replica halts if its disk is full.
+ */
 final class ArchiveSpace {
   private static final long MIB = 1 << 20;
 
-  /** A file grows by up to this multiple of its size, because H2 frees dead chunks late. */
+  /**
+   * The free space that archiving needs, as a multiple of the size of the H2 file. The file can
+   * grow by this much, because H2 frees obsolete chunks only after a delay.
+   */
   private static final int GROWTH = 2;
 
-  /** Replicas of one host share a disk unless their free space differs by more than this. */
+  /**
+   * Two replicas on one host are assumed to share a disk if the free space that they report differs
+   * by at most this many bytes.
+   */
   private static final long SAME_DISK_BYTES = 256 * MIB;
 
   private ArchiveSpace() {}
 
-  /** Throws a {@link ToyctlException} if a disk of the order replicas that answer is too full. */
+  /**
+   * Throws a {@link ToyctlException} if an order replica has too little free disk space. Replicas
+   * that did not answer the probe are not checked.
+   */
   static void require(Map<Node, ProbeResult> replicas) {
     Map<Node, Storage> reported = new LinkedHashMap<>();
     replicas.forEach((node, probe) -> {

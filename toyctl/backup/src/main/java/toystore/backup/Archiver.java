@@ -31,15 +31,16 @@ import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.verify.OrderFence;
 
 /**
- * Archives the oldest orders of a running store. An archive is a backup. The store drops orders
- * only after this backup was synced and read back, and drops them in small steps. So the work can
- * be interrupted at any time, and can be repeated.
+ * Archives the oldest orders of a running store: saves them in an archive, and then lets the store
+ * drop them. The store drops orders only after the archive was synced to disk and read back, and
+ * drops them in small steps. So the work can be interrupted at any time, and can be repeated.
  *
- * <p>Replicas drop and write 1,000 orders at a time. One large transaction would block all
- * purchases, and several ranges at once make the file grow sevenfold.
+ * <p>In each step, the replicas drop 1,000 orders and write that change to their H2 files. One
+ * large transaction would block all purchases, and dropping several such ranges at once makes the
+ * H2 file grow sevenfold.
  *
- * <p>An archive is a backup to save a second format, and so that a backup always exists from which
- * the catalog can be restored.
+ * <p>An archive is an ordinary backup. This avoids a second file format, and ensures that a backup
+ * with all archived orders always exists, from which the catalog can be restored.
  *
  * @param timeout the time limit of each step
  * @param progress receives a sentence about each step
@@ -52,11 +53,12 @@ public record Archiver(
   private static final int ORDERS_BETWEEN_REPORTS = 100_000;
 
   /**
-   * The orders that a store has dropped.
+   * The outcome of creating or checking an archive.
    *
-   * @param directory the archive that was proved to contain them, or null if none was needed
-   * @param archived the number of all dropped orders
-   * @param dropped how many of them this command has dropped
+   * @param directory the archive that was verified to contain the dropped orders, or null if no
+   *     archive was needed
+   * @param archived the total number of orders that the store has dropped
+   * @param dropped the number of orders that this command has dropped
    * @param kept why the store keeps more orders than the command asked for, or null
    */
   public record Result(
@@ -65,7 +67,8 @@ public record Archiver(
   private record Answer<A>(Node leader, A value) {}
 
   /**
-   * Archives all orders except the newest ones, and none from the first that is still needed.
+   * Archives all orders except the newest {@code keep}. Stops earlier at the first order that the
+   * store still needs, for example because it has a valid ticket.
    *
    * @param keep the number of orders that stay in the store, at least 1
    */
@@ -96,7 +99,8 @@ public record Archiver(
                 steps.put(next, order.hash());
               }
             });
-    // The archive can be on the disk of a replica.
+    // Check the space again, because the new archive may have been written to the disk of a
+    // replica.
     requireSpace();
     Node leader = fence.leader();
     for (Map.Entry<Long, String> step : steps.entrySet()) {
@@ -107,7 +111,8 @@ public record Archiver(
                   OrderCalls.DROP_ARCHIVED.with(
                       new OrderCalls.ArchiveEnd(step.getKey(), step.getValue())))
               .leader();
-      // Purchases get the processors and the disks for at least half of the time.
+      // Pause for as long as the step took, up to MAX_REST, so that purchases get the processors
+      // and the disks for at least half of the time.
       Deadline.in(MAX_REST).pause(Duration.ofNanos(System.nanoTime() - begunNanos));
       if (step.getKey() % ORDERS_BETWEEN_REPORTS == 0) {
         progress.accept("dropped " + (step.getKey() - first) + " of " + (end - first) + " orders");
@@ -131,7 +136,10 @@ public record Archiver(
     return null;
   }
 
-  /** An updater cannot copy an order that the store has dropped. */
+  /**
+   * Waits until every continuous backup has copied at least this many orders, and fails at the time
+   * limit. A continuous backup cannot copy an order after the store has dropped it.
+   */
   private void awaitCopies(long orders) throws InterruptedException {
     StatusClient hosts = new StatusClient(config);
     Deadline deadline = Deadline.in(timeout);
@@ -167,7 +175,10 @@ public record Archiver(
     ArchiveSpace.require(client.probeAll(config.nodes(Role.ORDER), PROBE_TIME));
   }
 
-  /** Proves that the store's newest archive in a directory contains all dropped orders. */
+  /**
+   * Verifies that the store's newest archive in the directory contains all orders that the store
+   * has dropped.
+   */
   public Result check(BackupDirectory directory) throws IOException, InterruptedException {
     List<BackupFiles> all = directory.all();
     if (!all.isEmpty()) {
@@ -193,7 +204,10 @@ public record Archiver(
     return OrderFence.append(config, client, timeout, Deadline.in(timeout));
   }
 
-  /** Returns the number of orders that the store has dropped. */
+  /**
+   * Verifies that the archive and the store together contain every order, and returns the number of
+   * orders that the store has dropped.
+   */
   private long prove(BackupFiles archive, Consumer<LoggedOrder> onOrder)
       throws IOException, InterruptedException {
     Node leader = fence().leader();

@@ -37,9 +37,12 @@ import toystore.toyctl.cluster.verify.Verifier;
 import toystore.toyctl.cluster.verify.VerifyReport;
 
 /**
- * Checks a backup: restores it to a temporary directory, starts one replica of each group on free
- * ports, verifies them like {@code toyctl verify}, and compares them with the backup. Then deletes
- * them. The replicas have real data, so they get certificates that only the check can read.
+ * Checks that a backup can be restored. It restores the backup to a temporary directory, starts one
+ * replica of each group on free ports, verifies the replicas like {@code toyctl verify}, and
+ * compares them with the backup. Then it deletes them.
+ *
+ * <p>The replicas hold real data, so they get temporary certificates that only this check can read.
+ * No other client can then connect to them.
  */
 public final class BackupCheck {
   private static final Duration START_TIME = Duration.ofMinutes(2);
@@ -59,7 +62,7 @@ public final class BackupCheck {
   /**
    * Checks a backup.
    *
-   * @param temporary the directory in which the store is made
+   * @param temporary the directory below which the temporary store is created
    * @return the result of the verification
    * @throws ToyctlException if the backup cannot be restored, or if the restored store differs from
    *     the backup
@@ -75,7 +78,7 @@ public final class BackupCheck {
         .use(directory -> restoreAndVerify(backup, config, directory));
   }
 
-  /** How far the check has come. Any thread may ask. */
+  /** Returns a short text that describes the progress of the check. Thread-safe. */
   public String progress() {
     return progress.get();
   }
@@ -84,7 +87,7 @@ public final class BackupCheck {
       throws IOException, InterruptedException {
     Path data = CheckDirectory.data(directory);
     progress = () -> "restoring, " + RowProgress.written(data);
-    // A refilled product would differ from the backup.
+    // Turn automatic restocking off, because a restocked product would differ from the backup.
     Path file = Files.writeString(directory.resolve("check.yaml"), "catalog: {restock-to: 0}");
     var _ = new BackupRestorer(config, file, distribution).restore(backup, data, _ -> {});
     StoreConfig closed =
@@ -96,8 +99,8 @@ public final class BackupCheck {
   }
 
   /**
-   * The settings of a store with one replica in each group. More replicas would read the same
-   * files, which takes most of the time.
+   * Returns the settings of a store with one replica in each group. More replicas would only read
+   * the same backup files again, and reading them takes most of the time of a check.
    */
   private static StoreConfig smallest(StoreConfig config) {
     List<Node> nodes = Stream.of(Role.values()).map(role -> config.nodes(role).getFirst()).toList();
@@ -117,7 +120,8 @@ public final class BackupCheck {
 
   private VerifyReport verify(BackupFiles backup, StoreConfig config, Path data, NodeClient client)
       throws IOException, InterruptedException {
-    // A variable takes precedence over all files, and replaces one of the user's.
+    // Pass the temporary certificates in an environment variable. It takes precedence over all
+    // settings files, and replaces a variable of the same name that the user has set.
     Map<String, String> variables =
         Map.of(
             StoreConfig.ENVIRONMENT_PREFIX + "SECURITY_CERTIFICATES",
@@ -144,7 +148,7 @@ public final class BackupCheck {
     return report;
   }
 
-  /** Compares the restored replicas with the backup. */
+  /** Returns one sentence for each difference between the restored replicas and the backup. */
   static List<String> differences(
       BackupManifest.Orders orders, List<Stock> products, VerifyReport report) {
     List<String> differences = new ArrayList<>();
@@ -186,7 +190,12 @@ public final class BackupCheck {
     return differences;
   }
 
-  /** A restore ends all reservations. Their units first cover a shortfall. */
+  /**
+   * Describes the stock that a product should have after a restore. A restore ends all
+   * reservations. The released units first pay off the product's shortfall: units that an earlier
+   * restore had to add to the stock to cover the sales. The remaining released units are on hand
+   * again.
+   */
   private static String afterRestore(Stock product) {
     long paid = Math.min(product.reservedUnits(), requireNonNullElse(product.shortfall(), 0L));
     return stock(

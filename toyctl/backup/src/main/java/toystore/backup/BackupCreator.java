@@ -33,20 +33,26 @@ import toystore.toyctl.cluster.verify.OrderFence;
 import toystore.toyctl.cluster.verify.StockReader;
 
 /**
- * Creates a backup of a running store. The backup contains all orders before one entry of the order
- * log, and the stock as it is after exactly these orders.
+ * Creates a full backup of a running store. The backup contains all orders before one entry of the
+ * order replicas' Raft log, and the stock as it is after exactly these orders.
  *
- * <p>The entry is a fence, which the order leader appends first. The catalog reports its stock
- * after that, so this stock accounts for every order before the fence, as held or as sold. It also
- * accounts for purchases that came later or were never completed. Therefore the backup takes only
- * the quantity that was ever stocked from the catalog, and computes the sold and reserved
- * quantities from the orders and the journal. All other pieces are on hand.
+ * <p>That entry is a fence: it changes no data, and only marks a position in the log. The order
+ * leader appends the fence first, and the catalog reports its stock afterwards. So the reported
+ * stock includes every order before the fence, as held or as sold units. But it also includes
+ * purchases that came later or were never completed.
+ *
+ * <p>Therefore the backup takes only one quantity from the catalog: the number of units that were
+ * ever stocked. It computes the sold and reserved quantities from the orders and the journal. All
+ * remaining units are on hand.
  */
 public final class BackupCreator {
-  /** The number of orders or records in each file of a backup except the last one. */
+  /** The number of orders, or of journal records, in each file of a backup except the last file. */
   public static final int ORDERS_PER_FILE = 100_000;
 
-  /** A replica that has not applied the fence after this time is not used as the source. */
+  /**
+   * How long to wait for a replica to catch up with its leader. The backup does not read from an
+   * order replica that has not applied the fence after this time.
+   */
   private static final Duration MAX_LAG = Duration.ofSeconds(5);
 
   private final StoreConfig config;
@@ -75,12 +81,14 @@ public final class BackupCreator {
   }
 
   /**
-   * Creates a backup, and reads it back. Reuses the full files of earlier backups in the directory.
+   * Creates a backup, and reads it back to verify it. Reuses the full files of earlier backups in
+   * the directory.
    *
    * @param archive provides the archived orders if no earlier backup has them
-   * @param original the settings of the running store, or of the store of which it is a copy
-   * @param committedIndex the original of a copy may never have committed the entries of the order
-   *     log after this one. It is {@link Long#MAX_VALUE} for a store that is no copy
+   * @param original the settings to save in the backup. If the running store is a temporary copy of
+   *     stopped replicas, these are the settings of the original store
+   * @param committedIndex for such a copy, the last index of the order replicas' Raft log that the
+   *     original store is known to have committed. Otherwise {@link Long#MAX_VALUE}
    * @throws ToyctlException if the store does not answer, or if neither directory has the archived
    *     orders
    */
@@ -91,14 +99,19 @@ public final class BackupCreator {
         Instant.now(), target -> write(target, directory, archive, original, committedIndex));
   }
 
-  /** How far the copy has come. Any thread may ask. */
+  /** Returns a short text that describes the progress of the backup. Thread-safe. */
   public String progress() {
     return rows.text();
   }
 
   private record Cut(OrderFence fence, Stock.Report stock, long timeMs) {}
 
-  /** Finds a fence around which nobody has edited the catalog; see {@link MomentReader}. */
+  /**
+   * Appends a fence and reads the stock after it. Repeats this until the stock differs from the
+   * previous reading only by sales, which shows that nobody edited the catalog around the fence. If
+   * the edits never pause, it uses the last attempt; {@link MomentReader} explains why that is
+   * safe.
+   */
   private Cut cut(StockReader catalog) throws InterruptedException {
     List<Stock> before = List.of();
     Deadline patience = Deadline.in(MomentReader.PATIENCE);
@@ -130,7 +143,8 @@ public final class BackupCreator {
       long committedIndex)
       throws IOException, InterruptedException {
     Consumer<String> warnings = directory.warnings();
-    // These are listed first, so that none of them ends after the fence.
+    // List the existing backups before appending the fence, so that no listed backup contains
+    // orders or records from after the fence.
     List<BackupFiles> present = directory.all();
     CatalogCheck.requireAgreement(
         new CatalogComparison(config, client, Deadline.in(MAX_LAG)), warnings);
@@ -168,7 +182,8 @@ public final class BackupCreator {
             warnings,
             rows,
             true)) {
-      // The records come first, because it takes longest to read them back.
+      // Copy the journal before the orders. A second thread reads the written files back meanwhile,
+      // and the journal takes it the longest.
       RowCopy.Copied records = writer.records(fence.records(), sameJournal);
       RowCopy.Copied orders = writer.orders(fence.orders(), sameOrders);
 
@@ -196,8 +211,9 @@ public final class BackupCreator {
   }
 
   /**
-   * The replicas that have all orders before the fence, and are not known to differ. The leader
-   * comes last, because it has more work than the others.
+   * Returns the replicas to read from: the followers that have applied the fence and are not known
+   * to have diverged, and then the leader. The leader comes last, because it is busier than the
+   * followers.
    */
   private List<Node> sources(OrderFence fence) throws InterruptedException {
     List<Node> followers =
@@ -225,11 +241,13 @@ public final class BackupCreator {
   }
 
   /**
-   * The stock after exactly the orders of the backup. The journal has all units of the pools.
+   * Returns the stock as it is after exactly the orders and journal records of the backup. The
+   * ordered units of a product come from the orders, and those of a pool come from the journal.
    *
-   * @param sold the quantity of each product in these orders
-   * @param ahead whether the stock reflects later records. Units may then have returned and been
-   *     written off, and are a shortfall in the backup
+   * @param sold the ordered quantity of each product in these orders
+   * @param ahead whether {@code stock} also reflects journal records after the backup. Units that
+   *     are sold in the backup may then have been returned and written off since. The result shows
+   *     these units as a shortfall, instead of failing
    */
   static List<Stock> afterOrders(
       List<Stock> stock,

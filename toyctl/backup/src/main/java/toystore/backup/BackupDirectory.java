@@ -39,8 +39,8 @@ import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
 
 /**
- * A directory or a bucket that contains backups. Each backup is a directory of its own. It gets the
- * time of its creation in UTC as its name, but people can rename it. Not thread-safe.
+ * A directory or a bucket that contains backups. Each backup is a subdirectory, which is named
+ * after the time of its creation in UTC. Operators can rename it. Not thread-safe.
  */
 public final class BackupDirectory implements Closeable {
   private static final DateTimeFormatter NAME =
@@ -50,7 +50,10 @@ public final class BackupDirectory implements Closeable {
   private static final Pattern NO_ROOM =
       Pattern.compile("no space left on device|dis[ck] quota exceeded");
 
-  /** The index of the fence tells backups of the same second apart. */
+  /**
+   * Sorts backups by the time of their creation. Backups of the same second are sorted by the index
+   * in the Raft log at which they were made.
+   */
   private static final Comparator<BackupFiles> OLDEST_FIRST =
       Comparator.comparing((BackupFiles backup) -> backup.manifest().created())
           .thenComparingLong(backup -> backup.manifest().orders().logIndex());
@@ -62,8 +65,8 @@ public final class BackupDirectory implements Closeable {
   private @Nullable Path scratch;
 
   /**
-   * @param warnings receives a sentence about each backup that cannot be read, or that others can
-   *     read
+   * @param warnings receives a sentence about each backup that is unreadable, and a warning if
+   *     other users of this computer can read the backups
    */
   public BackupDirectory(Path path, Consumer<String> warnings) {
     this(new FolderTarget(path), Path.of(System.getProperty("java.io.tmpdir")), null, warnings);
@@ -78,7 +81,10 @@ public final class BackupDirectory implements Closeable {
     this.warnings = warnings;
   }
 
-  /** Opens a directory or a bucket, for a command that does so once. */
+  /**
+   * Opens a directory or a bucket. This form is for a command that opens it only once, and so need
+   * not remember which logins a proxy has refused.
+   */
   public static BackupDirectory at(
       String place, @Nullable Path credentials, Path temporary, Consumer<String> warnings)
       throws IOException {
@@ -88,8 +94,10 @@ public final class BackupDirectory implements Closeable {
   /**
    * Opens a directory or a bucket.
    *
-   * @param credentials the file with the access to a bucket, or null for the environment
-   * @param temporary takes the files from a bucket and the joined pieces, until {@link #close}
+   * @param credentials the file with the credentials of a bucket, or null to take them from
+   *     environment variables
+   * @param temporary the directory for temporary files, which {@link #close} deletes. These are
+   *     downloads from a bucket, and backups that were joined with their increments
    */
   public static BackupDirectory at(
       String place,
@@ -121,7 +129,10 @@ public final class BackupDirectory implements Closeable {
     }
   }
 
-  /** Where the files of the backups are read and written on this host. */
+  /**
+   * Returns the local directory in which the files of the backups are read and written. For a
+   * bucket, this is a temporary directory.
+   */
   public Path path() {
     return path;
   }
@@ -134,13 +145,19 @@ public final class BackupDirectory implements Closeable {
     return text -> warnings.accept(shown(text));
   }
 
-  /** A temporary directory for joined pieces. */
+  /**
+   * Returns the temporary directory for backups that are assembled from a full backup and its
+   * increments.
+   */
   Path joined() throws IOException {
     scratch = scratch == null ? CheckDirectory.scratch(temporary) : scratch;
     return scratch.resolve("joined");
   }
 
-  /** A path or a message, with the user's place instead of temporary directories. */
+  /**
+   * Prepares a path or a message for the user: replaces the temporary directories in it with the
+   * address of the target.
+   */
   public String shown(Object text) {
     return scratch == null
         ? text.toString()
@@ -151,7 +168,10 @@ public final class BackupDirectory implements Closeable {
             .replaceAll("(-[0-9]{3})\\+[0-9]+/", "$1/");
   }
 
-  /** Makes the files of a backup readable, apart from its pieces. */
+  /**
+   * Makes the files of a backup available locally, which downloads them if the target is a bucket.
+   * Does not fetch the increments.
+   */
   BackupFiles fetch(BackupFiles backup) {
     fileNames(backup).forEach(name -> target.fetch(backup.directory().resolve(name)));
     return backup;
@@ -167,7 +187,10 @@ public final class BackupDirectory implements Closeable {
     return names;
   }
 
-  /** Those of these backups whose files a new one may take. In a bucket, it is only the first. */
+  /**
+   * Returns the backups whose files a new backup may reuse, and fetches their files. In a
+   * directory, these are all the given backups. In a bucket, it is only the first of them.
+   */
   List<BackupFiles> reusable(List<BackupFiles> backups) {
     return backups.stream()
         .limit(target instanceof FolderTarget ? backups.size() : 1)
@@ -183,7 +206,7 @@ public final class BackupDirectory implements Closeable {
     }
   }
 
-  /** All backups that can be read, the oldest first. */
+  /** Returns all backups that can be read, the oldest first. */
   public List<BackupFiles> all() throws IOException {
     return all(warnings());
   }
@@ -234,8 +257,11 @@ public final class BackupDirectory implements Closeable {
   }
 
   /**
-   * A copy of a bucket has the marker of an unfinished upload beside the backup. A repeated copy
-   * can complete the backup and leave the marker, so that counts only while files are missing.
+   * Returns whether a backup is unfinished.
+   *
+   * <p>A directory that was copied from a bucket during an upload has the marker file {@code
+   * NAME.incomplete} beside the backup. Copying the bucket again can complete the backup without
+   * removing the marker. So the marker is ignored once the backup has all its files.
    */
   static boolean isIncomplete(Path backup) {
     return hasIncompleteName(backup)
@@ -255,7 +281,10 @@ public final class BackupDirectory implements Closeable {
     }
   }
 
-  /** The files of the named moment, or of the newest one; see {@link MomentChoice}. */
+  /**
+   * Returns the files of the restore point with this name, or of the newest restore point if the
+   * name is null; see {@link MomentChoice}.
+   */
   public BackupFiles find(@Nullable String name) throws InterruptedException {
     return new MomentChoice(this).choose(name, null, all -> all).files();
   }
@@ -264,7 +293,7 @@ public final class BackupDirectory implements Closeable {
     return "toyctl backup " + command + " --dir " + ShellWord.quoted(shown(path));
   }
 
-  /** The name of a backup, with which a user selects it. */
+  /** Returns the name by which a user selects a backup. */
   public static String name(BackupFiles backup) {
     return String.valueOf(backup.directory().getFileName());
   }
@@ -279,7 +308,10 @@ public final class BackupDirectory implements Closeable {
   /** Writes the files of a new backup to an empty directory. */
   @FunctionalInterface
   interface Writer {
-    /** Returns the file of another backup that each reused file comes from, by its name. */
+    /**
+     * Writes the backup. Returns a map from the name of each reused file to the file of an earlier
+     * backup from which it was taken.
+     */
     Map<String, Path> write(Path directory) throws IOException, InterruptedException;
   }
 
@@ -292,7 +324,8 @@ public final class BackupDirectory implements Closeable {
     try {
       return write(time, writer);
     } catch (IOException e) {
-      // A failed write, for example on a full disk, names no file.
+      // Add the directory to the message, because the exception of a failed write, for example on a
+      // full disk, contains no path.
       String message = "no backup was created in " + path + ": " + FailureText.reasonWithPath(e);
       throw e instanceof FullException || NO_ROOM.matcher(FailureText.reason(e)).matches()
           ? new FullException(message, e)
@@ -300,7 +333,7 @@ public final class BackupDirectory implements Closeable {
     }
   }
 
-  /** Creates the directory if it is missing. Fails if it cannot take backups. */
+  /** Creates the directory if it is missing. Fails if backups cannot be written to it. */
   public void requireWritable() throws IOException {
     if (BackupFiles.exist(path) || target.list(path).contains(BackupFiles.MANIFEST)) {
       throw new IOException("this directory is a backup itself; name the directory above it");
@@ -311,7 +344,8 @@ public final class BackupDirectory implements Closeable {
   private BackupFiles write(Instant time, Writer writer) throws IOException, InterruptedException {
     requireWritable();
     try (Closeable _ = lock()) {
-      // A process that ended in the middle has left these files. A marker stays while it hides one.
+      // Delete the unfinished backups that an interrupted process has left. Keep a marker file
+      // NAME.incomplete as long as the backup that it marks lacks files.
       for (Path entry : entries()) {
         if (hasIncompleteName(entry)
             && (Files.isDirectory(entry)
@@ -321,7 +355,8 @@ public final class BackupDirectory implements Closeable {
       }
       Path complete = path.resolve(NAME.format(time));
       Path incomplete = path.resolve(complete.getFileName() + BackupTarget.INCOMPLETE);
-      // Other users of this computer must read neither the orders nor the secret of the tickets.
+      // Other users of this computer must read neither the orders nor the secret from which the
+      // codes of the tickets are derived.
       Files.createDirectory(
           incomplete,
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
@@ -332,7 +367,8 @@ public final class BackupDirectory implements Closeable {
         DurableFiles.syncAll(incomplete);
         DurableFiles.rename(incomplete, complete);
       } catch (IOException e) {
-        // The system can give its reason in another language.
+        // Look at the free space too. The operating system may report a full disk in another
+        // language, which NO_ROOM does not match.
         throw isFull() ? new FullException(FailureText.reasonWithPath(e), e) : e;
       } finally {
         DurableFiles.deleteTree(incomplete);
@@ -346,14 +382,18 @@ public final class BackupDirectory implements Closeable {
     return path.toFile().getTotalSpace() > 0 && path.toFile().getUsableSpace() < 1 << 16;
   }
 
-  /** A file that somebody copies out of the backup keeps its own permissions. */
+  /**
+   * Makes each file of a backup readable only by its owner, and warns if other users have access to
+   * the backup's directory. The permissions of the directory alone would not protect a file that
+   * somebody copies out of it.
+   */
   private void keepFromOthers(Path backup) throws IOException {
     try (Stream<Path> files = Files.list(backup)) {
       for (Path file : files.toList()) {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
       }
     } catch (FileSystemException _) {
-      // A file system without permissions, such as FAT, still takes backups.
+      // Ignored, so that backups also work on a file system without permissions, such as FAT.
     }
     if (!PosixFilePermissions.toString(Files.getPosixFilePermissions(backup)).endsWith("------")) {
       warnings.accept(
@@ -361,7 +401,7 @@ public final class BackupDirectory implements Closeable {
     }
   }
 
-  /** The time in the name of a backup, or null if somebody has renamed it. */
+  /** Returns the time in the name of a backup, or null if somebody has renamed the backup. */
   public static @Nullable Instant timeInName(BackupFiles backup) {
     return timeInName(name(backup));
   }
@@ -374,10 +414,11 @@ public final class BackupDirectory implements Closeable {
     }
   }
 
-  /** The caller holds the {@link #lock}. */
+  /** Deletes a backup. The caller must hold the {@link #lock}. */
   void delete(BackupFiles backup) throws IOException {
     target.withdraw(backup.directory());
-    // A crash must not leave half a backup, at which a restore would stop.
+    // Rename the backup before deleting its files. Otherwise a crash could leave a half-deleted
+    // backup, which would make a restore fail.
     Path doomed = path.resolve(name(backup) + BackupTarget.INCOMPLETE);
     DurableFiles.rename(backup.directory(), doomed);
     DurableFiles.deleteTree(doomed);

@@ -22,11 +22,12 @@ import toystore.internal.stored.journal.WentBack;
 import toystore.internal.stored.order.LoggedOrder;
 
 /**
- * Tells by their running hashes how backups are related. Names of directories and of stores prove
- * nothing, and clocks can be wrong.
+ * Determines whether backups belong to the same history, and which of them contains more. It
+ * compares running hashes: the hash of each order or journal record also covers all earlier ones.
+ * Names of directories and of stores are not reliable for this, and clocks can be wrong.
  *
- * <p>One backup contains another if it has that one's last order and last record. The id of a store
- * is the hash of its first record or order.
+ * <p>Backup A contains backup B if A has the last order and the last journal record of B. The id of
+ * a store is derived from the hash of its first record or order.
  */
 public final class BackupHistory {
   private static final int ID_DIGITS = 8;
@@ -34,8 +35,9 @@ public final class BackupHistory {
   private BackupHistory() {}
 
   /**
-   * Identifies the store by the hash of the first order or record that it has made, so the id
-   * survives upgrades and restores. Null if the backup has neither, or if it is damaged.
+   * Returns the id of the backup's store. The id is the beginning of the hash of the store's first
+   * order or journal record, so it survives upgrades and restores. Returns null if the backup has
+   * neither orders nor records, or if it is damaged.
    */
   public static @Nullable String storeId(BackupFiles backup) {
     BackupManifest stated = backup.manifest();
@@ -65,9 +67,10 @@ public final class BackupHistory {
   }
 
   /**
-   * The moments that have something which one backup lacks.
+   * Returns those of the given restore points that have orders, journal records or changes of
+   * products which {@code backup} lacks.
    *
-   * @throws IOException if this backup is damaged
+   * @throws IOException if {@code backup} is damaged
    */
   static List<Moment> notContainedIn(BackupFiles backup, List<Moment> others) throws IOException {
     List<OrderHead> heads = others.stream().map(Moment::head).toList();
@@ -81,12 +84,20 @@ public final class BackupHistory {
         .toList();
   }
 
-  /** Changes of products have no running hash, so they decide only if nothing else does. */
+  /**
+   * Returns whether the restore point has the same orders and records as the backup, but more
+   * changes of products. These changes have no running hash, so their number is compared only if
+   * the orders and records are equal.
+   */
   private static boolean hasOnlyMoreChanges(Moment one, BackupManifest other) {
     return one.head().hasSameRows(other.head()) && one.state().changes() > other.changes().count();
   }
 
-  /** The running hashes of the orders with which the others should end. */
+  /**
+   * Returns the running hashes that the backup has at the order numbers at which the other restore
+   * points end. A restore point's last hash is in the result only if the backup contains all its
+   * orders.
+   */
   private static Set<String> orderHashes(BackupFiles backup, List<OrderHead> others)
       throws IOException {
     BackupManifest.Orders own = backup.manifest().orders();
@@ -129,7 +140,10 @@ public final class BackupHistory {
     return hashes;
   }
 
-  /** Whether the store had stopped its sales, because it had gone back. */
+  /**
+   * Returns whether the backup's store had stopped its sales because of a rollback, and had not
+   * resumed them when the backup was made.
+   */
   static boolean isStopped(BackupFiles backup) throws IOException {
     boolean stopped = false;
     try (var rows = new JournalFileReader(backup.directory(), backup.manifest().journalFiles())) {
@@ -143,7 +157,7 @@ public final class BackupHistory {
     return stopped;
   }
 
-  /** The time of the last order, or null if there is none. */
+  /** Returns the time of the backup's last order, or null if it has no orders. */
   public static @Nullable Instant lastSale(BackupFiles backup) throws IOException {
     LoggedOrder last = null;
     try (OrderFileReader rows = backup.ordersFrom(backup.manifest().orders().count() - 1)) {
@@ -154,7 +168,9 @@ public final class BackupHistory {
     return last == null ? null : Instant.ofEpochMilli(last.placedAtMs());
   }
 
-  /** Names a backup with its store and its moment. */
+  /**
+   * Describes a restore point for a message: its name, the name and id of its store, and its time.
+   */
   public static String describe(Moment moment) {
     String id = storeId(moment.backup());
     return moment.name()

@@ -13,16 +13,23 @@ import toystore.internal.stored.backup.ChangesFile;
 import toystore.internal.text.FailureText;
 
 /**
- * Reads a backup as a restore does, without starting a store. The hash of a file is not enough,
- * because release 1.2.0 wrote damaged orders into files with right hashes.
+ * Verifies a backup by reading it as a restore does, without starting a store. It checks each order
+ * and journal record against its running hash. The SHA-256 of a file is not enough, because release
+ * 1.2.0 could write damaged orders into a file whose SHA-256 was correct.
  */
 final class BackupIntegrity {
   private record Link(String hashBefore, BackupManifest.OrderFile file) {}
 
-  /** The last running hash in each verified file. Another copy of it needs only its SHA-256. */
+  /**
+   * The running hash of the last row of each file that was already verified. Another copy of such a
+   * file is checked only by its SHA-256, and its rows are not read again.
+   */
   private final Map<Link, String> verified = new ConcurrentHashMap<>();
 
-  /** Throws an exception that names the first missing or damaged part. */
+  /**
+   * Verifies a whole backup, and throws an exception that describes the first missing or damaged
+   * part.
+   */
   void require(BackupFiles backup) throws IOException {
     OrderHead head = backup.manifest().head();
     requireRows(RowKind.ORDERS, backup, head.orders(), head.orderHash());
@@ -58,7 +65,10 @@ final class BackupIntegrity {
     requireRows(RowKind.RECORDS, backup, head.records(), head.recordHash());
   }
 
-  /** Checks only the hashes of the files, which is enough for a backup that was once verified. */
+  /**
+   * Checks only the SHA-256 of each file. That is enough for a backup whose rows were verified
+   * earlier.
+   */
   static void requireUnchanged(BackupFiles backup) throws IOException {
     for (BackupManifest.OrderFile file : RowKind.allFiles(backup.manifest())) {
       requireIntact(backup.directory(), file);
@@ -83,7 +93,7 @@ final class BackupIntegrity {
     return span;
   }
 
-  /** The warning about a backup that is not intact. */
+  /** Returns the text of the warning about a damaged backup. */
   static String damaged(BackupFiles backup, IOException e) {
     return "the backup " + backup.directory() + " is damaged: " + FailureText.reasonWithPath(e);
   }

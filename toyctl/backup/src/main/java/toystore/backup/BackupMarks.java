@@ -9,23 +9,35 @@ import toystore.internal.codec.Sha256;
 import toystore.internal.stored.backup.BackupFiles;
 
 /**
- * The empty files in a backup whose names say how much the backup proves. No restore reads them, so
- * they are no part of its format (docs/internals/design/backups.md).
+ * Writes and reads the marks of a backup: empty files whose names carry information. When a running
+ * store lacks sales that a backup has, the marks help to decide whether the store has really lost
+ * them (docs/internals/design/backups.md). There are two kinds:
+ *
+ * <p>An "unconfirmed" mark says that the backup's last orders and journal records may never have
+ * been committed. An "origin" mark identifies the host and the data directory of the backup's
+ * store.
+ *
+ * <p>A restore reads no marks, so they are not part of the backup format.
  */
 public final class BackupMarks {
   private static final String UNCONFIRMED = "unconfirmed-";
   private static final String ORIGIN = "origin";
 
-  /** Linux has this file. Java would ask a name server for the name of the host. */
+  /**
+   * The file in which Linux provides the name of the host. Java's own method would send a DNS
+   * query.
+   */
   private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
 
   private BackupMarks() {}
 
   /**
-   * Notes that a majority is known to have the rows of a new backup only up to this index of the
-   * log. The backup is still incomplete, so it never appears without the mark.
+   * Marks a new backup as unconfirmed: a majority of the order replicas is known to have its orders
+   * and records only up to this index of the Raft log. The mark is written while the backup is
+   * still incomplete, so the backup never becomes visible without it.
    *
-   * @param index {@link Long#MAX_VALUE} if all rows are confirmed
+   * @param index {@link Long#MAX_VALUE} if all orders and records are confirmed, in which case no
+   *     mark is written
    */
   static void noteUnconfirmed(Path incomplete, long index) throws IOException {
     if (index < Long.MAX_VALUE) {
@@ -33,13 +45,19 @@ public final class BackupMarks {
     }
   }
 
-  /** Notes the same for a moment whose piece is about to be added. */
+  /**
+   * Marks a restore point as confirmed only up to this index of the Raft log. Call it before the
+   * restore point's increment is added to the backup.
+   */
   static void noteUnconfirmed(BackupDirectory directory, Moment moment, long index)
       throws IOException, InterruptedException {
     add(directory, moment.backup(), prefix(moment) + index);
   }
 
-  /** The index that was noted for this moment, or {@link Long#MAX_VALUE}. */
+  /**
+   * Returns the index of the Raft log up to which the restore point is confirmed, or {@link
+   * Long#MAX_VALUE} if it has no "unconfirmed" mark.
+   */
   static long confirmedIndex(BackupDirectory directory, Moment moment) throws IOException {
     String prefix = prefix(moment);
     return directory.target().list(moment.backup().directory()).stream()
@@ -49,12 +67,19 @@ public final class BackupMarks {
         .orElse(Long.MAX_VALUE);
   }
 
-  /** If a piece fails, another one gets its number. So a mark names the time of its piece. */
+  /**
+   * Returns the beginning of the name of a restore point's "unconfirmed" mark. The name contains
+   * the time of the increment instead of its number, because the next increment reuses the number
+   * if writing this one fails.
+   */
   private static String prefix(Moment moment) {
     return UNCONFIRMED + (moment.piece() == 0 ? 0 : moment.state().timeMs()) + "-";
   }
 
-  /** Notes that the backup's store ran in this data directory of this host. */
+  /**
+   * Adds the "origin" mark, which records that the backup's store ran in this data directory on
+   * this host.
+   */
   public static void noteOrigin(BackupDirectory directory, BackupFiles backup, Path data)
       throws IOException, InterruptedException {
     add(directory, backup, ORIGIN + "/" + origin(data));

@@ -34,7 +34,15 @@ import toystore.settings.RecordedSettings;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
-/** Writes one file of the {@link BackupState}. A note that cannot be written fails no backup. */
+/**
+ * Reads and writes the notes about backups: small files in the store's data directory, such as
+ * those that {@link BackupState} reads for {@code toyctl status} and the alerts. If a note cannot
+ * be written, that causes a warning, and the backup does not fail.
+ *
+ * @param data the data directory
+ * @param file the note that records the runs of one command, either {@code backup create} or {@code
+ *     backup check}
+ */
 public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
   private static final String LISTED = "dropped-by-restore.json";
   private static final String RESTORED = "last-restore.json";
@@ -54,7 +62,10 @@ public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
     return new BackupNotes(data, BackupState.checkFile(data), warnings);
   }
 
-  /** Notes the beginning before the work can hang, and the reason if it fails. */
+  /**
+   * Runs the work. Records the start of the attempt first, so that work which hangs is noticed. If
+   * the work fails, records the reason.
+   */
   public <T> T attempt(Work<T> work) throws IOException, InterruptedException {
     await(Job.read(file).failure());
     try {
@@ -76,7 +87,10 @@ public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
     return requireNonNullElse(job.awaitedMs(), System.currentTimeMillis());
   }
 
-  /** Notes that backups in this directory were set up. */
+  /**
+   * Records that backups to this directory were set up, so that a successful backup is expected
+   * from this time on.
+   */
   public void expect(String directory) {
     Job job = Job.read(file);
     write(
@@ -94,7 +108,10 @@ public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
     }
   }
 
-  /** The name of the last good backup if it is in this place, or null. */
+  /**
+   * Returns the name of the last successful backup if it is in this directory or bucket, and
+   * otherwise null.
+   */
   public @Nullable String lastIn(String directory) {
     Job job = Job.read(file);
     String last = job.backup();
@@ -103,7 +120,10 @@ public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
         : null;
   }
 
-  /** Whether this host is known to put backups there. Does not touch the directory. */
+  /**
+   * Returns whether the notes show that this host writes backups to the directory. Does not access
+   * the directory itself.
+   */
   public boolean uses(String directory) {
     return lastIn(directory) != null || Job.read(file).otherDisks().contains(directory);
   }
@@ -121,7 +141,11 @@ public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
     return Job.read(file).otherDisks().contains(directory) && isLocal(directory);
   }
 
-  /** Backups below an empty mount point would fill the store's disk, and be lost with it. */
+  /**
+   * Fails if the directory was on another disk before, and that disk is not mounted. Backups that
+   * were written below the empty mount point would fill the store's own disk, and would be lost
+   * together with that disk.
+   */
   public void requireMounted(String directory) {
     if (isUnmounted(directory)) {
       throw new ToyctlException(
@@ -133,13 +157,20 @@ public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
     }
   }
 
-  /** If the data have a disk of their own, an empty mount point is on the system's disk. */
+  /**
+   * Returns whether a directory is on the file system of the data directory, or on the root file
+   * system. The second case matters if the data directory has a disk of its own, because an empty
+   * mount point then lies on the root file system.
+   */
   private boolean isLocal(String directory) {
     return !BackupTarget.isBucket(directory)
         && List.of(device(data), device(Path.of("/"))).contains(device(Path.of(directory)));
   }
 
-  /** The file system on which a directory is, or would be created. */
+  /**
+   * Returns the id of the file system that contains a directory, or on which the directory would be
+   * created.
+   */
   private static Object device(Path directory) {
     try {
       return Files.getAttribute(directory, "unix:dev");
@@ -149,7 +180,10 @@ public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
     }
   }
 
-  /** What this host has noted about a copy, or the note of one that is yet to begin. */
+  /**
+   * Returns this host's note about the continuous backup to this target. If there is no such note,
+   * returns an initial note, which says that nothing is copied yet.
+   */
   public CopyNote copy(String place) {
     return BackupState.read(data).followers().stream()
         .filter(note -> note.place().equals(place))
@@ -157,26 +191,41 @@ public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
         .orElse(new CopyNote(place, 1_000, null, 0, null));
   }
 
-  /** Notes a round of the updater. It syncs nothing, so that it delays no sync of a sale. */
+  /**
+   * Records the outcome of one round of the continuous backup. It does not fsync the note, because
+   * that could delay the fsync of a sale.
+   */
   public void note(CopyNote note) {
     write(data.resolve(note.fileName()), note, false);
   }
 
-  /** The ends of the backups whose later rows the restore of this store has listed. */
+  /**
+   * Returns the heads (last order and last journal record) of the restore points whose loss the
+   * operator already knows. The restore that created this store dropped sales of these restore
+   * points, and listed them for the operator.
+   */
   public List<OrderHead> listed() {
     try {
       return List.of(
           Json.fromJson(BoundedInput.NOTE.bytes(data.resolve(LISTED)), OrderHead[].class));
     } catch (IOException _) {
-      // Without the note, the operator gets the list once more.
+      // A missing or unreadable note is harmless: the lost sales are only reported once more.
       return List.of();
     }
   }
 
-  /** When {@code backup restore} began to make this data directory, and from which rows. */
+  /**
+   * The note that {@code backup restore} leaves in the data directory that it has created.
+   *
+   * @param timeMs when the restore began
+   * @param head where the restored orders and journal end
+   */
   public record Restored(long timeMs, OrderHead head) {}
 
-  /** Null if no restore has left this note. */
+  /**
+   * Returns the note of the restore that created this data directory, or null if there is no
+   * readable note.
+   */
   @Nullable Restored restored() {
     try {
       return Json.fromJson(BoundedInput.NOTE.bytes(data.resolve(RESTORED)), Restored.class);
@@ -195,8 +244,9 @@ public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
   }
 
   /**
-   * The running hashes of the lost rows that the operator has got on a list. The backups in another
-   * place can end at any of these rows.
+   * Returns the running hashes of all lost orders and journal records that were already listed for
+   * the operator. The last hash alone would not be enough, because a backup in another target can
+   * end at any of these orders or records.
    */
   public Set<String> knownRows() {
     try {
@@ -219,13 +269,19 @@ public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
     write(LossNote.file(data), loss, true);
   }
 
-  /** Makes the first sales of a replica that starts wait for {@link #compared}. */
+  /**
+   * Announces that the store is about to be compared with its backups. An order replica that has
+   * just started then delays its first sales until {@link #compared} is called.
+   */
   public void expectComparison() {
     Path pending = LossNote.pendingFile(data);
     var _ = Files.exists(pending) || write(pending, new byte[0], "rw-r--r--", false);
   }
 
-  /** Prolongs that wait. Only progress may do so, or a follower in trouble would hold all sales. */
+  /**
+   * Extends the delay of sales that {@link #expectComparison} began. Call it only when the
+   * comparison makes progress. Otherwise a continuous backup that is stuck would block all sales.
+   */
   public void stillComparing() {
     var _ = LossNote.pendingFile(data).toFile().setLastModified(System.currentTimeMillis());
   }
@@ -234,7 +290,10 @@ public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
     var _ = LossNote.pendingFile(data).toFile().delete();
   }
 
-  /** Saves a list with the names of buyers for this user alone. Returns whether it is there. */
+  /**
+   * Saves a list that contains the names of buyers, in a file that only the current user can read.
+   * Returns whether the file was written.
+   */
   public boolean savePrivately(Path file, String text) {
     return write(file, text.getBytes(UTF_8), "rw-------", true);
   }
@@ -243,12 +302,18 @@ public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
     write(file, job, true);
   }
 
-  /** The service's jobs run as root with a strict umask, and its nodes as another user. */
+  /**
+   * Writes a note as JSON that every user can read. The systemd service runs its backup jobs as
+   * root with a strict umask, but the nodes that read the notes run as another user.
+   */
   private void write(Path file, Object note, boolean durably) {
     var _ = write(file, Json.toJson(note), "rw-r--r--", durably);
   }
 
-  /** Without a store, the data directory must stay empty for a restore. */
+  /**
+   * Replaces a file atomically, and returns whether it was written. Writes nothing if the data
+   * directory contains no store, because a restore needs that directory to be empty.
+   */
   private boolean write(Path file, byte[] content, String permissions, boolean durably) {
     if (!Files.exists(RecordedSettings.file(data))) {
       return false;

@@ -36,17 +36,24 @@ import toystore.toyctl.cluster.process.NodePorts;
 import toystore.toyctl.cluster.process.NodeProcess;
 
 /**
- * Creates the data directory of a stopped store from a backup. Each replica of this host has a
- * process of its own. The first one of each group reads the backup, and checks the running hash of
- * each row. The others then copy its H2 file.
+ * Creates the data directory of a stopped store from a backup. Each replica of this host is
+ * restored by a process of its own. The first replica of each group reads the backup, and checks
+ * the running hash of each order and journal record. The other replicas of the group then copy its
+ * H2 file.
  *
- * <p>All hosts must write the same bytes, so a restore reads no clock. It gets its time from the
- * order leader's first record, and the catalog's first entry raises all versions by its own time.
+ * <p>All hosts must write the same bytes, so a restore never reads the clock. The values that
+ * depend on the time are set when the restored store first runs. The order leader's first journal
+ * record gives the time of the restore. The first entry of the catalog's Raft log raises the
+ * versions of all products, based on the time of that entry.
  *
- * <p>A restore adds a record that closes all earlier checkouts, and expires the reserved ones.
+ * <p>A restore adds a journal record that closes all earlier checkouts, and it expires the
+ * checkouts that were reserved.
  */
 public final class BackupRestorer {
-  /** The time limit only ends a process that hangs. */
+  /**
+   * The time limit for restoring the replicas. It is generous, because its only purpose is to end a
+   * process that hangs.
+   */
   private static final Duration RESTORE_TIME = Duration.ofHours(6);
 
   private static final Duration LOCK_TIME = Duration.ofMinutes(1);
@@ -66,10 +73,11 @@ public final class BackupRestorer {
   }
 
   /**
-   * Restores a backup. No node starts in the data directory before it is complete.
+   * Restores a backup. No node can start in the data directory before the restore is complete.
    *
    * @param data the data directory of the new store, which must be empty or not exist
-   * @param meanwhile runs while the replicas read. If it fails, nothing is restored
+   * @param meanwhile work that runs while the replicas read the backup. If it fails, nothing is
+   *     restored
    * @return the names of the restored replicas
    * @throws ToyctlException if the directory is not empty, or if the backup cannot be restored
    */
@@ -98,14 +106,18 @@ public final class BackupRestorer {
       DurableFiles.syncDirectory(data.resolve(".."));
     } finally {
       if (isNew) {
-        // Only the empty directory of a failed restore can be deleted.
+        // Remove the directory that a failed restore has created. After a successful restore, the
+        // directory is not empty, so this call does nothing.
         var _ = data.toFile().delete();
       }
     }
     return replicas.stream().map(Node::name).toList();
   }
 
-  /** Each replica reads its key before it reads the backup. */
+  /**
+   * Fails if the store uses TLS, and the authority's certificate or the private key of a replica is
+   * missing. The process of each replica loads its private key before it reads the backup.
+   */
   private void requireKeys(List<Node> replicas) {
     if (!config.security().encrypted()) {
       return;
@@ -133,7 +145,10 @@ public final class BackupRestorer {
     }
   }
 
-  /** The backups that the running store continues, or else all. */
+  /**
+   * Returns a filter that keeps the restore points whose orders and journal records the running
+   * store has. If no restore point matches, the filter keeps all of them.
+   */
   public MomentChoice.Candidates ownBackups(NodeClient client, Duration timeout) {
     return all -> new StoreHistory(client, timeout).own(all, config.nodes(Role.ORDER));
   }
@@ -146,8 +161,8 @@ public final class BackupRestorer {
    * @param client sends requests to the order replicas, of which at least one must run
    * @param timeout the time limit for a request
    * @return the names of the restored catalog replicas, which are those of this host
-   * @throws ToyctlException if a catalog replica still has files or runs, or if the backup belongs
-   *     to another store
+   * @throws ToyctlException if a catalog replica still has files or is running, or if the backup
+   *     belongs to another store
    */
   public List<String> restoreCatalog(
       BackupFiles backup, Path data, NodeClient client, Duration timeout)
@@ -173,7 +188,10 @@ public final class BackupRestorer {
     return catalogs.stream().map(Node::name).toList();
   }
 
-  /** A restored replica has a new log, so it must not join a group that has the old one. */
+  /**
+   * Fails if the catalog has several replicas and one of them is running. A restored replica begins
+   * a new Raft log, so it must not join a group that still has the old log.
+   */
   private void requireNoSurvivor(Node lost, NodeClient client, Duration timeout)
       throws InterruptedException {
     List<Node> group = config.nodes(Role.CATALOG);
@@ -197,8 +215,8 @@ public final class BackupRestorer {
   }
 
   /**
-   * Requires that the catalog has no files and no process. A process whose files were deleted
-   * continues to run without them.
+   * Fails if the catalog replica still has files or a running process. Both are checked, because a
+   * process keeps running after its files were deleted.
    */
   private static void requireLost(Node catalog, Path data) throws IOException {
     Path directory = data.resolve(catalog.name());
@@ -258,7 +276,10 @@ public final class BackupRestorer {
             + String.join(" ", config.nodes(Role.ORDER).stream().map(Node::name).toList()));
   }
 
-  /** Restores replicas to a temporary directory beside the target, and returns this directory. */
+  /**
+   * Restores replicas to a temporary directory beside their final directory, and returns the
+   * temporary directory.
+   */
   private Path prepare(BackupFiles backup, Path target, List<Node> replicas, Step meanwhile)
       throws IOException, InterruptedException {
     RestoreDirectory.deleteAbandoned(target);
@@ -293,13 +314,20 @@ public final class BackupRestorer {
   /** A part of a restore. */
   @FunctionalInterface
   public interface Step {
-    /** Works in the temporary directory whose files the restore moves to the data directory. */
+    /**
+     * Runs this part of the restore.
+     *
+     * @param work the temporary directory whose files the restore finally moves to the data
+     *     directory
+     */
     void run(Path work) throws IOException;
   }
 
   /**
-   * Moves restored files to their places, unless another command was faster. If the move fails, the
-   * temporary directory stays, and shows that the data directory is incomplete.
+   * Moves the restored files from {@code work} into the data directory, while holding the lock of
+   * that directory. It first runs {@code check}, which fails if another command has put files there
+   * in the meantime. If the move itself fails, {@code work} is left in place as a sign that the
+   * data directory is incomplete.
    */
   private static void moveIn(Path work, Path data, Step check, Step move)
       throws IOException, InterruptedException {
@@ -317,7 +345,10 @@ public final class BackupRestorer {
     }
   }
 
-  /** The settings file and the keys may be in the directory, as on the volume of a container. */
+  /**
+   * Fails unless the data directory is empty or missing. The settings file and the directory of
+   * certificates are allowed in it, because a container may keep them on the same volume.
+   */
   private void requireEmpty(Path data, BackupFiles backup) throws IOException {
     var _ = ClusterFile.read(data);
     List<Path> kept =
@@ -365,7 +396,8 @@ public final class BackupRestorer {
         }
       }
     } finally {
-      // A process that still ran would create files while they are deleted.
+      // Kill the processes that are still running. After a failure, they would otherwise create
+      // files while the caller deletes the directory.
       processes.forEach(process -> CheckDirectory.kill(process.process().toHandle()));
     }
     if (!failures.isEmpty()) {

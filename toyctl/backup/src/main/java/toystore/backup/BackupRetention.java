@@ -17,18 +17,28 @@ import toystore.settings.StoreConfig;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
 /**
- * Deletes old backups. Whatever the clock says, a minimum number stays, and only those count that
- * were just read without a fault. A backup also stays if it has something that the newest intact
- * one lacks, or if somebody has renamed it. A backup is as old as its newest piece.
+ * Deletes the backups that are older than {@code keepFor}. The age of a backup is that of its
+ * newest increment.
+ *
+ * <p>At least {@code minimum} backups stay, even if the clock is wrong. Only backups that were just
+ * read and found intact count towards this minimum. A backup also stays if somebody has renamed it,
+ * or if it has data that the newest intact backup lacks.
  *
  * @param progress receives a sentence about each deleted backup
  */
 public record BackupRetention(
     BackupDirectory directory, Duration keepFor, int minimum, Consumer<String> progress) {
-  /** Two backups in a row share no file, and a disk with room for three never stays full. */
+  /**
+   * The default number of intact backups to keep. Two consecutive backups share no file, so one bad
+   * block cannot damage both. And with only two to keep, a disk that has room for three backups
+   * never stays full.
+   */
   public static final int MINIMUM = 2;
 
-  /** The order in which the backups of one store were made. It needs no clock. */
+  /**
+   * Sorts the backups of one store in the sequence in which they were made. It compares their
+   * content instead of their times, so a wrong clock does not matter.
+   */
   static final Comparator<BackupFiles> HISTORY =
       Comparator.comparing(
           BackupFiles::manifest,
@@ -36,7 +46,7 @@ public record BackupRetention(
               .thenComparingLong(backup -> backup.orders().count())
               .thenComparingLong(backup -> backup.orders().logIndex()));
 
-  /** Deletes what a backup that was just created makes unnecessary. */
+  /** Deletes the expired backups after a new backup was created. */
   public void deleteAfter(BackupFiles created) throws IOException {
     try (Closeable _ = directory.lock()) {
       List<BackupFiles> others = candidates(created.manifest().store());
@@ -47,7 +57,10 @@ public record BackupRetention(
     }
   }
 
-  /** Deletes old backups of a running store without a new one. Returns whether there were any. */
+  /**
+   * Deletes the expired backups of a running store, although no new backup was created. Returns
+   * whether it deleted any.
+   */
   public boolean makeRoom(StoreConfig config, NodeClient client, Duration timeout)
       throws IOException, InterruptedException {
     try (Closeable _ = directory.lock()) {
@@ -84,7 +97,8 @@ public record BackupRetention(
     int intact = 1;
     for (BackupFiles backup : older.reversed()) {
       if (!doomed.isEmpty() && intact < minimum) {
-        // A damaged one stays too, because the fault may be that of a share, and pass.
+        // Keep this backup even if it turns out to be damaged. The read error may be a temporary
+        // fault of a network file system.
         doomed.remove(backup);
         intact += isIntact(backup, integrity) ? 1 : 0;
       }
@@ -97,8 +111,12 @@ public record BackupRetention(
   }
 
   /**
-   * How many of the first backups are too old. One that follows a young backup is young, whatever
-   * its date. One with a date in the future expires with the next backup.
+   * Returns how many backups at the beginning of the list have expired. The list is in the sequence
+   * in which the backups were made.
+   *
+   * <p>Counting stops at the first backup that has not expired, so all later backups stay, whatever
+   * their dates. A backup with a date in the future does not stop the counting: it expires together
+   * with the backup after it.
    */
   private int expired(List<Moment> backups) {
     Instant now = Instant.now();

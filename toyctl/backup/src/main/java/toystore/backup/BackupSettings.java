@@ -28,18 +28,21 @@ import toystore.toyctl.cluster.ParallelTasks;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
 
-/** Puts the settings of a store into a backup, and chooses those of a restored store. */
+/** Collects the settings that a backup saves, and chooses the settings of a restored store. */
 public final class BackupSettings {
   private static final Duration ANSWER_TIME = Duration.ofSeconds(5);
 
-  /** The settings that decide what is sold and to whom. */
+  /**
+   * Matches the names of the settings that decide what is sold and to whom. A restore must not
+   * silently reset them to their defaults.
+   */
   private static final String VITAL = "catalog[.]restock-to|security[.].*";
 
   private BackupSettings() {}
 
   /**
-   * Returns the settings with which the nodes run. They can differ from those of this process, for
-   * example through environment variables.
+   * Returns the text of a settings file with the values that the running nodes use. These can
+   * differ from the settings of this process, for example through environment variables.
    */
   static String text(StoreConfig config, Consumer<String> warnings)
       throws IOException, InterruptedException {
@@ -68,7 +71,10 @@ public final class BackupSettings {
     return SavedSettings.text(config, running);
   }
 
-  /** The role whose value of a setting counts most. */
+  /**
+   * Returns the role of the nodes that mainly use a setting. If nodes report different values, the
+   * backup saves the value of this role.
+   */
   private static Role user(String key) {
     if (key.startsWith("catalog.")) {
       return Role.CATALOG;
@@ -77,11 +83,12 @@ public final class BackupSettings {
   }
 
   /**
-   * The settings file of the store that is restored from a backup, or null for the defaults.
+   * Returns the settings file for the store that is restored from a backup, or null if the store
+   * gets the default settings.
    *
    * @param given the file of the option {@code --config}, or null
-   * @throws ToyctlException if the backup's file is needed and damaged, or if the given file would
-   *     silently change what is sold or to whom
+   * @throws ToyctlException if no file is given and the backup's settings are damaged, or if the
+   *     given file would silently change what is sold or to whom
    */
   public static @Nullable Path forRestore(
       BackupFiles backup, @Nullable Path given, Consumer<String> warnings) {
@@ -116,7 +123,8 @@ public final class BackupSettings {
       }
       List<String> before = hosts(old);
       List<String> now = hosts(wanted);
-      // A file without any of these hosts moves the store on purpose.
+      // Warn only if the two lists of hosts overlap. If the given file has none of the backup's
+      // hosts, the user is moving the store on purpose.
       if (!now.equals(before) && !Collections.disjoint(now, before)) {
         warnings.accept(
             "%s has the hosts %s, but the backup has %s; if the file is from before a host was replaced, move the restored directory away, and restore without --config"
@@ -127,11 +135,13 @@ public final class BackupSettings {
   }
 
   /**
-   * Whether a node of the backup's store had the address of one of these nodes. A copy of the data
-   * directory has the history of its original, but needs other addresses to run beside it.
+   * Returns whether a node of the backup's store had the same host and port as a node in {@code
+   * config}. This distinguishes a store from a copy of its data directory. The copy has the same
+   * history, but it needs other addresses to run beside the original.
    */
   static boolean sharesAddress(BackupFiles backup, StoreConfig config) {
-    // A damaged backup proves nothing.
+    // Without readable settings, the result is false, so a damaged backup never counts as evidence
+    // that the store has lost sales.
     StoreConfig saved = saved(backup);
     return saved != null && !Collections.disjoint(addresses(saved), addresses(config));
   }
@@ -163,11 +173,15 @@ public final class BackupSettings {
   }
 
   /**
-   * Returns the settings of the restored store with the backup's zone, unless they name a zone.
+   * Returns the settings of the restored store, and checks that they keep the time zone and the
+   * currency of the backup. If {@code wanted} sets no time zone, the result has the backup's time
+   * zone.
    *
-   * @param mayChange whether the user has asked for the zone and the currency of these settings
-   * @throws ToyctlException if the settings would give the backup's times or amounts another
-   *     meaning. {@code config init} writes the zone of its host, so a file is no such request.
+   * @param mayChange whether the user has explicitly allowed another time zone or currency. A
+   *     different value in a settings file is not enough, because {@code config init} writes the
+   *     time zone of its host into the file without being asked
+   * @throws ToyctlException if the settings would change the meaning of the backup's times or
+   *     amounts, and {@code mayChange} is false
    */
   public static StoreConfig keepingMeaning(
       BackupFiles backup, StoreConfig wanted, boolean mayChange) {
@@ -195,7 +209,7 @@ public final class BackupSettings {
     return config;
   }
 
-  /** The settings in a backup, or null if it has none or they are damaged. */
+  /** Returns the settings that a backup has saved, or null if it has none or they are damaged. */
   private static @Nullable StoreConfig saved(BackupFiles backup) {
     try {
       Path file = backup.settings();
@@ -205,7 +219,10 @@ public final class BackupSettings {
     }
   }
 
-  /** The setting {@code zone} of a given settings file or of the newest backup. It may be empty. */
+  /**
+   * Returns the setting {@code zone} of the given settings file. If that is not set, returns the
+   * setting of the newest readable backup. The result is empty if neither sets a time zone.
+   */
   public static String zone(BackupDirectory directory, @Nullable Path given) throws IOException {
     String zone = StoreConfig.load(given).zone();
     if (!zone.isEmpty()) {
@@ -217,13 +234,16 @@ public final class BackupSettings {
         Path saved = backup.settings();
         return saved == null ? "" : StoreConfig.loadOnly(saved).zone();
       } catch (IOException | ConfigException _) {
-        // An older backup most likely has the same zone.
+        // Try the next older backup, which most likely has the same time zone.
       }
     }
     return "";
   }
 
-  /** Whether a file is a part of a backup, which may be deleted while the store needs the file. */
+  /**
+   * Returns whether a file lies inside a backup. The store must not depend on such a file, because
+   * the backup may be deleted.
+   */
   static boolean isIn(BackupFiles backup, Path file) throws IOException {
     return file.toRealPath().startsWith(backup.directory().toRealPath());
   }

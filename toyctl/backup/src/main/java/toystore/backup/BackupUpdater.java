@@ -16,48 +16,63 @@ import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
 /**
- * Does the work of {@code backup follow}: keeps a backup up to date
- * (docs/internals/design/backups.md). It stores nothing of its own: after each failure, it finds
- * its place again in the directory. Not thread-safe.
+ * Runs the continuous backup ({@code toyctl backup follow}): keeps a backup up to date by adding
+ * increments to it (docs/internals/design/backups.md). Each call of {@link #copy} is one round.
+ *
+ * <p>The store <i>continues</i> a backup if it has all the data of that backup. The updater adds
+ * increments only to such a backup. It keeps no state of its own on disk. After each failure, it
+ * reads the target again to find out where to go on. Not thread-safe.
  */
 public final class BackupUpdater implements Closeable {
-  /** What the updater needs from its command. */
+  /** The operations that the command {@code backup follow} provides to the updater. */
   public interface Surroundings {
-    /** Reads the settings and the certificate anew. */
+    /** Reloads the settings and the client certificate, and returns the settings. */
     StoreConfig connect();
 
     NodeClient client(StoreConfig config);
 
-    /** Opens the directory of the backups, which the updater closes. */
+    /** Opens the directory or bucket of the backups. The updater closes it. */
     BackupDirectory open() throws IOException;
 
-    /** Makes a backup of the running store. */
+    /** Creates a full backup of the running store. */
     BackupFiles create(BackupDirectory directory, StoreConfig config)
         throws IOException, InterruptedException;
 
-    /** Runs a join, and deletes what the new backup makes unnecessary. */
+    /**
+     * Runs {@code join}, which merges a backup and its increments into a new full backup. Then
+     * deletes the expired backups.
+     */
     void join(BackupDirectory directory, BackupNotes.Work<BackupFiles> join)
         throws IOException, InterruptedException;
 
-    /** The updater continues a backup from now on. */
+    /**
+     * Called when the updater chooses a backup. It will add increments after this restore point.
+     */
     void following(BackupDirectory directory, Moment moment);
 
-    /** Looks whether the store lacks sales of the backups, and returns whether all is well. */
+    /**
+     * Checks whether the backups have sales that the store lacks. Returns true if the check
+     * succeeded and found no loss.
+     */
     boolean compare(BackupDirectory directory) throws InterruptedException;
 
-    /** Makes the first sales of a store that starts wait for {@link #compare}. */
+    /** Makes a store that is starting delay its first sales until {@link #compare} has run. */
     default void expectComparison() {}
 
     void warn(String text);
   }
 
   /**
-   * When the updater looks after the directory.
+   * The limits that decide when the updater inspects the target, and when it joins a backup and its
+   * increments into a new full backup.
    *
-   * @param pieces after so many pieces it joins them, which limits the time of a restore
-   * @param age it also joins those of a backup of this age, which a nightly backup never reaches
-   * @param inspection how often it looks for a newer backup, and whether its own is still there.
-   *     Each fifth time, it reads the new pieces back
+   * @param pieces the number of increments that triggers a join. It limits the time that a restore
+   *     takes
+   * @param age the age of the full backup that also triggers a join. If the operator creates a full
+   *     backup every night, this age is never reached
+   * @param inspection how often the updater looks for a newer backup, and checks that the files of
+   *     its current backup still exist. It reads the new increments back once in five such
+   *     intervals
    */
   public record Limits(int pieces, Duration age, Duration inspection, int rowsPerFile) {
     public static final Limits USUAL =
@@ -73,34 +88,48 @@ public final class BackupUpdater implements Closeable {
   private final Limits limits;
   private final BackupUpkeep upkeep;
 
-  /** The backups that this process must not continue. It makes a new one in their place. */
+  /**
+   * The names of the backups to which this process must add no more increments, for example because
+   * they are damaged. The updater creates a new backup instead.
+   */
   private final Set<String> ended = ConcurrentHashMap.newKeySet();
 
   private State state = new Disconnected();
   private volatile Deadline nextInspection = Deadline.in(Duration.ZERO);
   private Deadline nextBase = Deadline.in(Duration.ZERO);
 
-  /** The backup that was last announced. */
+  /** The name of the current backup, as last passed to {@link Surroundings#following}. */
   private String followed = "";
 
-  /** Whether the next piece gets the settings, which can have changed while nobody followed. */
+  /**
+   * Whether the next increment must include the store's settings. It is true at first, because the
+   * settings may have changed while no continuous backup was running.
+   */
   private boolean settingsDue = true;
 
-  /** Whether that piece must not wait for the next sale. */
+  /**
+   * Whether the next round must write an increment even if the store's data have not changed, so
+   * that new settings are saved at once.
+   */
   private boolean pieceDue;
 
   private sealed interface State {}
 
-  /** Before the first round, and after each failure. */
+  /** The state before the first round, and after each failure. */
   private record Disconnected() implements State {}
 
-  /** Looks for the backup that the store continues. */
+  /**
+   * The state in which the updater is connected to the store, and must find a backup that the store
+   * continues.
+   */
   private record Searching(PieceWriter store) implements State {}
 
   /**
-   * Adds pieces after a moment.
+   * The state in which the updater adds increments to a backup.
    *
-   * @param seen the names in the directory when this backup was chosen
+   * @param seen the names of the entries in the target when this backup was chosen. If they change,
+   *     the updater looks for a newer backup
+   * @param last the restore point after which the next increment is added
    */
   private record Following(PieceWriter store, BackupDirectory place, List<String> seen, Moment last)
       implements State {
@@ -121,20 +150,26 @@ public final class BackupUpdater implements Closeable {
             surroundings, limits, this::end, () -> nextInspection = Deadline.in(Duration.ZERO));
   }
 
-  /** Copies all that the store has acknowledged before this call. Call it again after a failure. */
+  /**
+   * Copies all changes that the store acknowledged before this call, and returns the restore point
+   * that contains them. It may be called again after a failure.
+   */
   public Moment copy() throws IOException, InterruptedException {
     Moment reached = copyNow();
     upkeep.beginIfDue(reached);
     return reached;
   }
 
-  /** Like {@link #copy}, before the updater ends. It sits out no pause, and begins no upkeep. */
+  /**
+   * Like {@link #copy}, but for the last round before the updater ends. It skips the pause that
+   * follows a failed full backup, and starts no background checks or joins.
+   */
   public Moment copyLast() throws IOException, InterruptedException {
     nextBase = Deadline.in(Duration.ZERO);
     return copyNow();
   }
 
-  /** Makes the next copy read the settings again, and save them. */
+  /** Makes the next round reload the store's settings and save them in an increment. */
   public void nodesChanged() throws IOException {
     settingsDue = true;
     pieceDue = true;
@@ -163,7 +198,10 @@ public final class BackupUpdater implements Closeable {
     }
   }
 
-  /** The store may return with older data. */
+  /**
+   * Called when no leader answers. The store may come back with older data, so this schedules a new
+   * comparison of the store with its backups.
+   */
   private void noLeader() {
     surroundings.expectComparison();
     upkeep.makeDue();
@@ -203,7 +241,10 @@ public final class BackupUpdater implements Closeable {
     return now;
   }
 
-  /** Returns null if another updater was faster, or if the store does not continue the backup. */
+  /**
+   * Adds the next increment, and returns the new restore point. Returns null if another updater has
+   * added that increment first, or if the store does not continue the backup.
+   */
   private @Nullable Moment append(Following now, int conflicts)
       throws IOException, InterruptedException {
     Moment before = now.last();
@@ -217,7 +258,8 @@ public final class BackupUpdater implements Closeable {
     }
     Moment end = added;
     if (end == null) {
-      // Mostly the other updater is one piece ahead, which spares the listings.
+      // Another updater was faster. Usually it is only one increment ahead, so after the first
+      // conflict just read that increment. This avoids listing the target.
       end =
           conflicts == 0
               ? new Pieces(now.place(), before.backup()).newestUpTo(before.piece() + 1)
@@ -248,21 +290,24 @@ public final class BackupUpdater implements Closeable {
     return !now.seen().equals(target.list(now.place().path()));
   }
 
-  /** Finds the most advanced backup that the store continues, or makes one. */
+  /** Finds the newest backup that the store continues. If there is none, creates a full backup. */
   private Following findPlace(PieceWriter store) throws IOException, InterruptedException {
-    // A store that does not answer causes no requests to a bucket.
+    // Contact the store first. If it does not answer, this call throws before any request is sent
+    // to a bucket.
     var _ = store.store().hasMoreThan(null);
     Following found = search(store);
     if (found == null) {
       nextBase.pause(nextBase.length());
       long begun = System.nanoTime();
       try (BackupDirectory place = surroundings.open()) {
-        // This comes first, because a store that has gone back sells its stock again meanwhile.
+        // Compare before creating the backup, which takes long. A store that was rolled back would
+        // sell the same units a second time meanwhile.
         var _ = surroundings.compare(place);
         upkeep.trust(surroundings.create(place, store.config()));
         found = search(store);
       } finally {
-        // A backup that fails late must not keep the store busy.
+        // Back off after a failure, and pause longer the longer the attempt took. Otherwise a full
+        // backup that always fails near its end would keep the store busy.
         Duration pause = nextBase.length().plusNanos(System.nanoTime() - begun).multipliedBy(2);
         nextBase =
             Deadline.in(
@@ -291,7 +336,8 @@ public final class BackupUpdater implements Closeable {
 
   private @Nullable Moment continued(PieceWriter store, BackupDirectory place)
       throws IOException, InterruptedException {
-    // Older releases would restore a backup of their own format without its pieces.
+    // Skip the backups of older formats, whose manifests lack the field "taken". An older release
+    // would accept such a backup, and would restore it without its increments.
     List<BackupFiles> backups =
         place.all().stream()
             .filter(backup ->

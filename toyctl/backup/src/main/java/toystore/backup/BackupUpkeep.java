@@ -15,14 +15,20 @@ import toystore.internal.text.FailureText;
 import toystore.internal.time.Deadline;
 
 /**
- * Compares the store with the other backups, reads the followed one back, and joins its pieces. All
- * this takes far longer than a round of the updater, so it has a thread of its own. Not
+ * The slow background work of the continuous backup. It checks whether any backup has sales that
+ * the store lacks, and reads the current backup back to find damage. When the current backup is old
+ * or has many increments, it joins them into a new full backup.
+ *
+ * <p>This work takes far longer than adding one increment, so it runs in a thread of its own. Not
  * thread-safe.
  */
 final class BackupUpkeep implements AutoCloseable {
   private static final Duration BETWEEN_JOINS = Duration.ofMinutes(5);
 
-  /** A host that was given up can return, and add its sales to its old backup. */
+  /**
+   * The time between two comparisons of the store with its backups. The comparison is repeated
+   * because a host that was given up as lost can return, and add more sales to its old backup.
+   */
   private static final Duration BETWEEN_COMPARISONS = Duration.ofHours(1);
 
   private final BackupUpdater.Surroundings surroundings;
@@ -33,7 +39,7 @@ final class BackupUpkeep implements AutoCloseable {
       Executors.newSingleThreadExecutor(
           Thread.ofPlatform().daemon().name("backup-upkeep").factory());
 
-  /** Up to this moment, a backup has been read back. */
+  /** The last restore point that was read back and found intact, or null. */
   private volatile @Nullable Moment verified;
 
   private Future<?> running = CompletableFuture.completedFuture(null);
@@ -41,7 +47,7 @@ final class BackupUpkeep implements AutoCloseable {
   private volatile Deadline nextComparison = Deadline.in(Duration.ZERO);
 
   /**
-   * @param onDamage gets the name of a backup, and what is wrong with it
+   * @param onDamage receives the name of a damaged backup, and a description of the damage
    */
   BackupUpkeep(
       BackupUpdater.Surroundings surroundings,
@@ -54,7 +60,9 @@ final class BackupUpkeep implements AutoCloseable {
     this.onJoined = onJoined;
   }
 
-  /** Spares the reading of a backup that was checked when it was made. */
+  /**
+   * Records that a new backup was verified when it was created, so that it is not read back again.
+   */
   void trust(BackupFiles created) {
     verified = Moment.of(created);
   }
@@ -64,7 +72,10 @@ final class BackupUpkeep implements AutoCloseable {
     next = Deadline.in(Duration.ZERO);
   }
 
-  /** Begins what is due for the backup of this moment, unless earlier work still runs. */
+  /**
+   * Starts the background work for the backup of this restore point, if the work is due and the
+   * previous run has ended.
+   */
   void beginIfDue(Moment moment) {
     long ageMs = Math.abs(moment.state().timeMs() - Moment.of(moment.backup()).state().timeMs());
     boolean joins =

@@ -23,8 +23,8 @@ import toystore.internal.stored.order.LoggedOrder;
 import toystore.toyctl.cluster.RowProgress;
 
 /**
- * Writes the orders, the records and the manifest of a new backup, and reads them back. A second
- * thread reads each file while the next one is written.
+ * Writes the orders, the journal records and the manifest of a new backup, and reads them back to
+ * verify them. A second thread reads each file while the next file is written.
  */
 final class BackupWriter implements AutoCloseable {
   private final BackupIntegrity integrity = new BackupIntegrity();
@@ -101,7 +101,8 @@ final class BackupWriter implements AutoCloseable {
     RowCopy.NewFile readBack =
         (first, hash, count) -> {
           RowKind.Span span = file.write(first, hash, count);
-          // If this fails, verify reads the file again and throws the exception.
+          // The result can be ignored. If this read fails, verify() reads the file again and throws
+          // the exception.
           var _ = reader.submit(() -> integrity.read(kind, target, span.file(), hash));
           return span;
         };
@@ -113,8 +114,8 @@ final class BackupWriter implements AutoCloseable {
   }
 
   /**
-   * Verifies the backup, which has its manifest. Returns what a {@link BackupDirectory.Writer}
-   * does.
+   * Verifies the whole backup, whose manifest must already be written. Returns a map from the name
+   * of each reused file to its source, as {@link BackupDirectory.Writer} requires.
    */
   Map<String, Path> verify() throws IOException {
     reader.close();
@@ -124,7 +125,10 @@ final class BackupWriter implements AutoCloseable {
     return reused;
   }
 
-  /** Waits for the reader, because a file that is open keeps its space when it is deleted. */
+  /**
+   * Stops the reading thread, and waits for it. The caller may delete the backup next, and deleting
+   * a file frees no disk space while the file is open.
+   */
   @Override
   public void close() {
     reader.shutdownNow();

@@ -17,8 +17,11 @@ import toystore.internal.stored.catalog.Stock;
 import toystore.toyctl.cluster.ToyctlException;
 
 /**
- * Finds the rows of a damaged backup in the others, so that its pieces can be restored. The first
- * piece states how these rows must end, and has all products and the settings.
+ * Repairs a damaged full backup in a temporary copy, so that its increments can still be restored.
+ * The orders and journal records come from its intact files and from other backups.
+ *
+ * <p>The backup's first increment provides the rest. It states the counts and hashes with which the
+ * orders and records of the full backup must end, and it contains all products and the settings.
  */
 final class BaseRepair implements PieceFile.Sink {
   private final List<Stock> products = new ArrayList<>();
@@ -27,10 +30,11 @@ final class BaseRepair implements PieceFile.Sink {
   private BaseRepair() {}
 
   /**
-   * Stands in for a backup whose manifest cannot be read, or is null if it has no first piece. None
-   * of its files counts as intact.
+   * Returns a substitute for a backup whose manifest cannot be read. The substitute's manifest is
+   * derived from the backup's first increment, and treats all files of the full backup as damaged.
+   * Returns null if the first increment cannot be read.
    *
-   * @param other a backup in the same directory
+   * @param other another backup in the same directory, which provides the name of the store
    */
   static @Nullable BackupFiles withoutManifest(
       BackupDirectory directory, Path backup, BackupFiles other) {
@@ -60,7 +64,8 @@ final class BaseRepair implements PieceFile.Sink {
   }
 
   /**
-   * A temporary copy of a backup with pieces if it is damaged and can be repaired, or else itself.
+   * Returns a repaired temporary copy of {@code base} if that backup is damaged. Returns {@code
+   * base} itself if it is intact, has no readable first increment, or cannot be repaired.
    */
   static BackupFiles intact(BackupDirectory directory, BackupFiles base)
       throws IOException, InterruptedException {
@@ -95,7 +100,10 @@ final class BaseRepair implements PieceFile.Sink {
   }
 
   /**
-   * The backup's own intact files can be enough. Its neighbours are most likely to have the rest.
+   * Returns the restore points from which a repair can take orders and records, in the sequence in
+   * which to try them. The damaged backup itself comes first, because its intact files may be
+   * enough. The backups that are closest to it in size come next, because they most likely have the
+   * missing rows.
    */
   private static List<Moment> donors(BackupDirectory directory, BackupFiles base)
       throws IOException {

@@ -16,11 +16,17 @@ import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.verify.CatalogComparison;
 import toystore.toyctl.cluster.verify.VerifyReport;
 
-/** Looks for damage in the products of a backup, which have no running hash. */
+/**
+ * Looks for damage in the products that go into a backup. Unlike orders and journal records,
+ * products have no hash chain that would reveal it.
+ */
 final class CatalogCheck {
   private CatalogCheck() {}
 
-  /** Refuses a leader that most catalog replicas contradict, and warns of other differences. */
+  /**
+   * Fails if more catalog replicas differ from their leader than agree with it. If fewer differ,
+   * only warns.
+   */
   static void requireAgreement(CatalogComparison comparison, Consumer<String> warnings)
       throws InterruptedException {
     List<VerifyReport.Result> results =
@@ -38,7 +44,11 @@ final class CatalogCheck {
     }
   }
 
-  /** Only warns, because either price can be the damaged one, and the orders need their backup. */
+  /**
+   * Warns if the price of a product differs from the last price in its change history. It does not
+   * fail the backup, because either of the two prices may be the damaged one, and the orders must
+   * be saved in any case.
+   */
   static void comparePrices(BackupFiles backup, Consumer<String> warnings) throws IOException {
     Map<String, Long> prices = new HashMap<>();
     try (ChangesFile changes = backup.changes()) {

@@ -26,10 +26,10 @@ import toystore.toyctl.cluster.datadir.RunFiles;
 
 /**
  * The temporary directory of a {@link BackupCheck}. A check runs unattended beside the live store,
- * so it leaves neither files nor processes, and never fills a disk.
+ * so it must leave neither files nor processes behind, and must never fill a disk.
  *
  * @param nodes the nodes that can run in the directory
- * @param spareBytes how much more the check may write
+ * @param spareBytes returns how many more bytes the check may write
  */
 record CheckDirectory(Path parent, List<Node> nodes, LongSupplier spareBytes) {
 
@@ -42,7 +42,10 @@ record CheckDirectory(Path parent, List<Node> nodes, LongSupplier spareBytes) {
     T apply(Path directory) throws IOException, InterruptedException;
   }
 
-  /** Leaves 1 GiB free, or a tenth of a small disk. */
+  /**
+   * Returns a directory below {@code parent} whose check must leave 1 GiB of the disk free, or a
+   * tenth of the disk if that is less.
+   */
   static CheckDirectory in(Path parent, List<Node> nodes) {
     File disk = parent.toFile();
     return new CheckDirectory(
@@ -51,17 +54,24 @@ record CheckDirectory(Path parent, List<Node> nodes, LongSupplier spareBytes) {
         () -> disk.getUsableSpace() - Math.min(RESERVE_BYTES, disk.getTotalSpace() / 10));
   }
 
-  /** The data directory of the restored store. */
+  /** Returns the data directory of the restored store. */
   static Path data(Path directory) {
     return directory.resolve("data");
   }
 
-  /** Creates a directory that the caller deletes. If the caller is killed, a later one does. */
+  /**
+   * Creates a temporary directory for plain files, which the caller must delete. If the caller's
+   * process is killed first, a later call of this method deletes the directory.
+   */
   static Path scratch(Path parent) throws IOException {
     return in(parent, List.of()).create().toAbsolutePath().normalize();
   }
 
-  /** Directories without nodes have their own name, because only a check can end its nodes. */
+  /**
+   * Returns the prefix of the directory's name. The directories of {@link #scratch} have a
+   * different prefix, so that it never deletes the abandoned directory of a check. Nodes may still
+   * run there, and only another check knows which nodes to kill.
+   */
   private String prefix() {
     return nodes.isEmpty() ? "toystore-backup-files-" : "toystore-backup-check-";
   }
@@ -83,7 +93,10 @@ record CheckDirectory(Path parent, List<Node> nodes, LongSupplier spareBytes) {
     }
   }
 
-  /** Returns only after the work has ended. */
+  /**
+   * Runs the work in another thread, and interrupts it if the disk gets too full. Returns or throws
+   * only after the work has ended.
+   */
   private <T> T watch(Callable<T> work) throws IOException, InterruptedException {
     try (ExecutorService worker = Executors.newSingleThreadExecutor()) {
       Future<T> result = worker.submit(work);
@@ -117,7 +130,7 @@ record CheckDirectory(Path parent, List<Node> nodes, LongSupplier spareBytes) {
     }
   }
 
-  /** Deletes what killed checks of the same user have left. */
+  /** Deletes the directories that killed processes of the same user have left behind. */
   private void deleteAbandoned(Path own) throws IOException {
     try (DirectoryStream<Path> entries = Files.newDirectoryStream(parent, prefix() + "*")) {
       for (Path entry : entries) {
@@ -129,7 +142,7 @@ record CheckDirectory(Path parent, List<Node> nodes, LongSupplier spareBytes) {
             delete(entry);
           }
         } catch (NoSuchFileException _) {
-          // Another check was faster.
+          // Another process has already deleted this directory.
         }
       }
     }

@@ -15,28 +15,33 @@ import org.jspecify.annotations.Nullable;
 import toystore.toyctl.cluster.ErrorText;
 
 /**
- * Reads consecutive orders or records, each from a source that has it intact. A source that fails
- * is asked last from then on, because it can still have a row that the others have lost.
+ * Reads consecutive rows, which are orders or journal records, from several replicas or backups. If
+ * one source lacks a row or has it damaged, the next source is tried. A source that fails moves to
+ * the end of the list. It is not removed, because it may still have a later row that the other
+ * sources have lost.
  */
 final class CheckedRows<T> implements Closeable {
-  /** The rows of one source. */
+  /** Iterates over the rows of one source. */
   interface Cursor<T> extends Closeable {
-    /** Returns null after the last row. */
+    /** Returns the next row, or null after the last row. */
     @Nullable T next() throws IOException, InterruptedException;
 
     @Override
     default void close() throws IOException {}
   }
 
-  /** Accepts the next row, or throws an exception and stays unchanged. */
+  /**
+   * Checks consecutive rows against their hash chain. If a row does not fit, {@code add} throws an
+   * exception and leaves the chain unchanged.
+   */
   interface Chain<T> {
     void add(T row) throws IOException;
   }
 
   /**
-   * A replica or a backup.
+   * A replica or a backup from which rows can be read.
    *
-   * @param from begins at the row with a number
+   * @param from opens a cursor that begins at the given row number
    */
   record Source<T>(String name, LongFunction<Cursor<T>> from) {}
 
@@ -56,9 +61,9 @@ final class CheckedRows<T> implements Closeable {
   }
 
   /**
-   * Reads a row, and adds it to the chain.
+   * Reads the row with this number, and adds it to the chain.
    *
-   * @throws IOException if no source has it intact
+   * @throws IOException if no source has an intact copy of the row
    */
   T read(long number, Chain<T> chain) throws IOException, InterruptedException {
     if (number != position) {

@@ -27,10 +27,14 @@ import toystore.internal.stored.order.LoggedOrder;
 import toystore.toyctl.cluster.ErrorText;
 
 /**
- * What some moments of the backups have, and a store lacks.
+ * The sales and other changes that some restore points contain, but that a store lacks. The store
+ * is either running, or about to be restored from an earlier restore point. An order or journal
+ * record that the store lacks is called a lost row.
  *
- * @param others the number of lost admissions, and of other changes of tickets and tokens
- * @param doubts why the list may be incomplete
+ * @param rows the lost sales, refunds, payouts and exchanges, as lines of a list for the operator
+ * @param others the number of lost admissions, and of other lost changes of tickets and tokens
+ * @param callOffs the names of the pools whose call-off is lost, wholly or in part
+ * @param doubts the reasons why the list may be incomplete, such as a damaged backup
  * @param hashes the running hashes of all lost rows
  */
 public record DroppedSales(
@@ -42,16 +46,20 @@ public record DroppedSales(
   public static final DroppedSales NONE =
       new DroppedSales(List.of(), 0, Set.of(), List.of(), Set.of());
 
-  /** Whether nothing is lost but reservations and the store's own bookkeeping. */
+  /**
+   * Returns whether nothing is lost except reservations and the store's internal journal records.
+   */
   public boolean isEmpty() {
     return !concernsMoney() && others == 0 && doubts.isEmpty();
   }
 
   /**
-   * The time up to which the list is complete. A moment gets its time after its rows were read, so
-   * a sale just before that time can be in no backup.
+   * Returns the time up to which the list of lost sales is known to be complete. This is the time
+   * of the list's newest line, but at most the given time. The given time alone would promise too
+   * much: a restore point gets its time after its rows were read, so a sale just before that time
+   * may be in no backup.
    *
-   * @param momentMs the time of the last moment from which the list was made
+   * @param momentMs the time of the last restore point from which the list was made
    */
   public Instant completeUntil(long momentMs) {
     long lastRowMs =
@@ -62,14 +70,16 @@ public record DroppedSales(
     return Instant.ofEpochMilli(Math.min(lastRowMs, momentMs));
   }
 
-  /** Whether an order, a refund, a payout or a call-off is lost. */
+  /** Returns whether an order, a refund, a payout or a call-off is lost. */
   public boolean concernsMoney() {
     return !rows.isEmpty() || !callOffs.isEmpty();
   }
 
   /**
-   * The lowest order number that the store may give again. Orders that have reached no backup can
-   * have followed each of the lost moments.
+   * Returns the lowest order number that the store may assign a second time. This is at most the
+   * number of the first lost order. It is also at most the next order number after each of the
+   * given restore points, because the lost history may have had further orders that reached no
+   * backup.
    */
   public long firstReused(List<Moment> ends) {
     long afterEnds = ends.stream().mapToLong(end -> end.head().orders()).min().orElseThrow();
@@ -80,12 +90,13 @@ public record DroppedSales(
   }
 
   /**
-   * What one moment says about a store that lacks some of its rows.
+   * The evidence that one restore point gives about a store which lacks some of its rows.
    *
-   * @param lost only those rows that a majority of the replicas is known to have had
-   * @param sameStore whether the store has the first record of the moment
-   * @param histories the hashes of the moment's last beginning, and of the losses after it; see
-   *     {@link WentBack.State}
+   * @param lost the lost rows, but only those that a majority of the replicas is known to have had
+   * @param sameStore whether the store has the first journal record of the restore point
+   * @param histories the hashes that identify the restore point's history; see {@link
+   *     WentBack.State}. They belong to its last {@code Begun} or {@code Restored} record, and to
+   *     the {@code WentBack} records after that
    */
   record Evidence(DroppedSales lost, boolean sameStore, Set<String> histories) {}
 
@@ -96,14 +107,19 @@ public record DroppedSales(
     return new Evidence(reader.sales(), reader.sameStore, reader.histories);
   }
 
-  /** What the restore of these files drops from the moments. */
+  /**
+   * Returns the changes in the restore points {@code ends} that are lost if {@code files} is
+   * restored.
+   */
   public static DroppedSales byRestoring(
       BackupFiles files, BackupDirectory directory, List<Moment> ends) throws IOException {
     return of(directory, ends, KeptRows.of(files), Set.of());
   }
 
   /**
-   * Reads the longest history first, so that the backups within it need not be read.
+   * Returns the changes in the restore points {@code ends} that are not in {@code kept}. It reads
+   * the restore point with the most rows first, so that it can skip the restore points which that
+   * one contains.
    *
    * @param known the running hashes of lost rows to leave out
    */
@@ -134,13 +150,19 @@ public record DroppedSales(
     private final Set<String> callOffs = new TreeSet<>();
     private final List<String> doubts = new ArrayList<>();
 
-    /** The running hashes of the lost rows that were read. */
+    /** The running hashes of the lost rows that were found so far, or that were already known. */
     private final Set<String> lost = new HashSet<>();
 
-    /** The hashes of the last beginning that was read, and of the losses after it. */
+    /**
+     * The hashes of the last {@code Begun} or {@code Restored} record that was read, and of the
+     * {@code WentBack} records after it.
+     */
     private final Set<String> histories = new HashSet<>();
 
-    /** The rows of later entries of the log do not count as lost. */
+    /**
+     * The last index of the Raft log that is known to be committed. Rows from later entries do not
+     * count as lost.
+     */
     private final long lastIndex;
 
     private long others;
@@ -181,7 +203,11 @@ public record DroppedSales(
       }
     }
 
-    /** Even a journal without lost records tells who has paid for the orders of later refunds. */
+    /**
+     * Reads a full backup without its increments. It reads the journal even if no row of this
+     * backup is lost. The journal shows how each order was paid, which is needed to describe a lost
+     * refund in a later increment.
+     */
     private void readBase(BackupFiles base) {
       OrderHead head = base.manifest().head();
       boolean known = knowsOrders(head) && knowsRecords(head);

@@ -11,9 +11,12 @@ import toystore.internal.stored.journal.JournalRecord;
 import toystore.internal.stored.order.LoggedOrder;
 
 /**
- * Tells whether a store, or a moment that is restored, has a row of a backup. A running hash
- * depends on all earlier rows, so one row answers for all before it. A source that fails causes an
- * {@link UncheckedIOException}, so that nobody takes it for damage in the backup.
+ * Tells whether a running store, or a backup that is being restored, contains a given row of
+ * another backup. A row is an order or a journal record. Rows are compared by their running hash,
+ * which also covers all earlier rows. So if one row matches, all rows before it match too.
+ *
+ * <p>If the store or the restored backup cannot be read, the methods throw an {@link
+ * UncheckedIOException}. Callers treat a plain {@code IOException} as damage in the other backup.
  */
 final class KeptRows implements Closeable {
   private final OrderHead head;
@@ -24,7 +27,7 @@ final class KeptRows implements Closeable {
   private long rowsRead;
 
   /**
-   * @param archived the number of orders that the store has dropped on purpose
+   * @param archived the number of orders that the store has archived. They count as contained
    */
   KeptRows(OrderHead head, long archived, RowSources sources, Runnable progress) {
     this.progress = progress;
@@ -39,7 +42,10 @@ final class KeptRows implements Closeable {
     return new KeptRows(files.manifest().head(), 0, rows, () -> {});
   }
 
-  /** Takes note that a row of a backup has been read. */
+  /**
+   * Counts one row that the caller has read from a backup, and runs the progress callback once in
+   * 100 rows.
+   */
   void noteProgress() {
     if (rowsRead++ % 100 == 0) {
       progress.run();

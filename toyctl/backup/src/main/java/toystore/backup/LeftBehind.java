@@ -13,20 +13,26 @@ import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
 /**
- * Finds the backups that have rows which the store lacks, unless an operator has already got the
- * list of these rows (docs/internals/design/backups.md).
+ * Finds the backups that have orders or journal records which the store lacks
+ * (docs/internals/design/backups.md). It leaves out accepted losses. A loss is accepted once an
+ * operator has received the list of the lost sales.
  *
- * <p>A known loss is an empty file in the backup, named after its last piece. So all hosts see it,
- * it outlasts the data directory, and a history that runs again counts again.
+ * <p>An accepted loss is recorded as an empty file {@code dropped/N} in the backup, where N is the
+ * number of the backup's last increment. So all hosts see the acceptance, and it survives the loss
+ * of the data directory. If the backup later gets more increments, because its store runs again,
+ * the file does not match and the loss is reported again.
  *
- * @param progress runs often while rows are compared with a running store
+ * @param progress called often while rows are compared with a running store
  */
 public record LeftBehind(BackupDirectory directory, Runnable progress) {
   public LeftBehind(BackupDirectory directory) {
     this(directory, () -> {});
   }
 
-  /** The last moment of each backup of a store with this name, unless its loss is known. */
+  /**
+   * Returns the last restore point of each backup whose store has this name, except the restore
+   * points whose loss is accepted.
+   */
   List<Moment> ends(String store) throws IOException {
     List<Moment> ends = new ArrayList<>();
     for (BackupFiles backup : directory.all()) {
@@ -48,7 +54,10 @@ public record LeftBehind(BackupDirectory directory, Runnable progress) {
     return end.backup().directory().resolve("dropped");
   }
 
-  /** Records that an operator has got the list of what the store lacks of these moments. */
+  /**
+   * Marks the loss of these restore points as accepted: an operator has received the list of their
+   * sales that the store lacks.
+   */
   public void accept(List<Moment> ends) throws IOException, InterruptedException {
     for (Moment end : ends) {
       Path mark = marks(end).resolve(Long.toString(end.piece()));
@@ -56,15 +65,22 @@ public record LeftBehind(BackupDirectory directory, Runnable progress) {
     }
   }
 
-  /** The moments of the store as it last ran from which a restore of these files drops rows. */
+  /**
+   * Returns the last restore point of each backup that has data which a restore of {@code files}
+   * would lose. Accepted losses are left out.
+   */
   public List<Moment> byRestoring(BackupFiles files) throws IOException {
     return BackupHistory.notContainedIn(files, ends(files.manifest().store()));
   }
 
-  /** The moments that a running store does not continue. */
+  /**
+   * Returns the last restore point of each backup that has orders or records which the running
+   * store lacks. Accepted losses are left out.
+   */
   public List<Moment> byStore(StoreConfig config, NodeClient client, Duration timeout)
       throws IOException, InterruptedException {
-    // These are read first, so that the store has applied all their rows.
+    // Read the restore points before asking the store. Otherwise a restore point could have rows
+    // that are merely newer than the store's answer.
     List<Moment> ends = ends(config.cluster());
     MomentReader store = new MomentReader(config, client, timeout);
     var _ = store.head();
@@ -79,7 +95,10 @@ public record LeftBehind(BackupDirectory directory, Runnable progress) {
     return lost;
   }
 
-  /** What a running store lacks of these moments, apart from the rows with the known hashes. */
+  /**
+   * Returns the changes in these restore points that the running store lacks, except the rows whose
+   * running hashes are in {@code known}.
+   */
   public DroppedSales sales(
       List<Moment> ends, Set<String> known, StoreConfig config, NodeClient client, Duration timeout)
       throws IOException, InterruptedException {

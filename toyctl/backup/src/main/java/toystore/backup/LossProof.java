@@ -13,10 +13,15 @@ import toystore.settings.StoreConfig;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
 /**
- * Decides what the moments prove that a running store does not continue
- * (docs/internals/design/backups.md).
+ * Decides whether the backups prove that a running store has lost sales, and stops its sales if
+ * they do (docs/internals/design/backups.md). Its input is the restore points that have orders or
+ * journal records which the store lacks.
  *
- * <p>It reads each moment only once, so it serves one comparison. Not thread-safe.
+ * <p>Not every such restore point proves a loss. Its last rows may never have been committed. Or it
+ * may belong to a trial: a restored copy that runs beside the original store.
+ *
+ * <p>This class caches what it reads of each restore point, so use a new instance for each
+ * comparison. Not thread-safe.
  */
 public final class LossProof {
   private final BackupDirectory directory;
@@ -27,7 +32,7 @@ public final class LossProof {
   private final Map<Moment, DroppedSales.Evidence> read = new HashMap<>();
 
   /**
-   * @param notes those of the store's data directory on this host
+   * @param notes the notes in the store's data directory on this host
    */
   public LossProof(
       BackupDirectory directory,
@@ -42,7 +47,10 @@ public final class LossProof {
     this.timeout = timeout;
   }
 
-  /** Keeps a moment if the store lacks a row of it that a majority of the replicas once had. */
+  /**
+   * Returns the restore points whose missing data is known to have been committed: the store lacks
+   * an order or record of theirs that a majority of the replicas once had.
+   */
   public List<Moment> confirmed(List<Moment> ends) throws IOException, InterruptedException {
     List<Moment> confirmed = new ArrayList<>();
     for (Moment end : ends) {
@@ -54,7 +62,10 @@ public final class LossProof {
     return confirmed;
   }
 
-  /** Stops the store if a moment proves that it lacks an order, refund, payout or call-off. */
+  /**
+   * Stops the store's sales if one of the restore points proves that the store has lost an order, a
+   * refund, a payout or a call-off.
+   */
   public void stopIfProven(List<Moment> ends) throws IOException, InterruptedException {
     SalesStop stop = new SalesStop(config, client, timeout);
     WentBack.State state = stop.state();
@@ -74,8 +85,9 @@ public final class LossProof {
   }
 
   /**
-   * Whether a moment proves a loss although a restore lies between it and the store. That needs two
-   * things: the store itself has written the moment, and the operator has yet to learn of the loss.
+   * Returns whether a restore point proves a loss although a restore separates its history from the
+   * store's present history. Two conditions must hold: the restore point comes from this store and
+   * not from a trial, and the operator has not yet been told of the loss.
    *
    * @param rescues the store's restores, recoveries, heals and accepted losses
    */
@@ -84,11 +96,15 @@ public final class LossProof {
     long endMs = end.state().timeMs();
     List<Restore> later = rescues.stream().filter(rescue -> rescue.timeMs() >= endMs).toList();
     if (later.isEmpty()) {
-      // A trial runs in a data directory of its own.
+      // The restore point is newer than all of the store's rescues. It comes from this store only
+      // if it was made from this data directory on this host, because a trial runs in another data
+      // directory.
       return BackupMarks.hasOrigin(directory, end.backup(), notes.data());
     }
-    // Any rescue after the moment may have listed the loss. This host knows only its own restore.
-    // The original of a trial goes on after the restore, so its moments are later.
+    // Any rescue after the restore point may already have told the operator of the loss. This host
+    // knows only what its own restore listed, so that restore must be the only later rescue. The
+    // restore point must also be older than that restore. If this store is a trial, the original
+    // store keeps selling, and those newer sales are no loss of the trial.
     BackupNotes.Restored own = notes.restored();
     return own != null
         && endMs < own.timeMs()

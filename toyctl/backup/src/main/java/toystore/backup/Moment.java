@@ -8,22 +8,26 @@ import toystore.internal.stored.backup.BackupFiles;
 import toystore.internal.stored.backup.BackupManifest;
 
 /**
- * A state of the store that can be restored: a backup with its first pieces.
+ * A restore point: a state of the store that can be restored. It consists of a full backup and its
+ * first increments.
  *
- * @param piece the number of the last of these pieces, or 0 for the backup alone
- * @param mark after which the catalog's edits are new
+ * @param piece the number of the last of these increments, or 0 for the full backup alone
+ * @param mark the catalog's count of edits at this restore point. The next increment asks the
+ *     catalog for the edits after this mark
  */
 public record Moment(BackupFiles backup, long piece, State state, CatalogEdits.Mark mark) {
   /**
-   * How much the store had.
+   * How far the store's data reach at a restore point.
    *
-   * @param timeMs a time of the wall clock after all of it
+   * @param timeMs a wall-clock time that is not before any change in the restore point
+   * @param head where the orders and the journal end
    * @param changes the number of changes of products
-   * @param lastChange identifies the last of them, or is empty
+   * @param lastChange identifies the last change of a product, or is empty if there is none or it
+   *     is unknown
    */
   public record State(long timeMs, OrderHead head, long changes, String lastChange) {}
 
-  /** The moment of a backup itself. */
+  /** Returns the restore point of a full backup without its increments. */
   public static Moment of(BackupFiles backup) {
     BackupManifest stated = backup.manifest();
     BackupManifest.Taken taken = stated.taken();
@@ -50,19 +54,22 @@ public record Moment(BackupFiles backup, long piece, State state, CatalogEdits.M
     return state.head();
   }
 
-  /** The name with which a user selects this moment. */
+  /** Returns the name by which a user selects this restore point, such as {@code BACKUP+812}. */
   public String name() {
     return BackupDirectory.name(backup) + (piece == 0 ? "" : "+" + piece);
   }
 
-  /** The time in UTC. */
+  /** Returns the time of this restore point as text, in UTC. */
   public String time() {
     return backup.manifest().taken() == null
         ? backup.manifest().created()
         : Instant.ofEpochMilli(state.timeMs()).toString();
   }
 
-  /** Grows with each change of a store, whatever the clocks say. */
+  /**
+   * Returns the total number of orders, journal records and changes of products. This number grows
+   * with each change of a store, so it can sort restore points even if clocks are wrong.
+   */
   long rows() {
     return head().orders() + head().records() + state.changes();
   }

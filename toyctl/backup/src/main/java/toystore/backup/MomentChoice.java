@@ -21,31 +21,48 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
 
-/** Finds the moment that a command means, and refuses to guess between two histories. */
+/**
+ * Finds the restore point that a user has selected by name or by time, or else the newest one. If
+ * the backups belong to two different histories, it fails instead of guessing which one the user
+ * means.
+ */
 public record MomentChoice(BackupDirectory directory) {
-  /** A backup, a number of pieces, and perhaps the time of a {@link MomentCut} after them. */
+  /**
+   * Matches the name of a restore point, {@code BACKUP+N} or {@code BACKUP+N@TIME}. N is the number
+   * of increments. TIME, in milliseconds since 1970, selects a state after those increments; see
+   * {@link MomentCut}.
+   */
   private static final Pattern WITH_PIECE =
       Pattern.compile("(?s)(.*)\\+([0-9]{1,9})(?:@([0-9]{1,15}))?");
 
-  /** Within this time, the content tells which of two moments is later, and not the clocks. */
+  /**
+   * The tolerance for clocks. If the times of two restore points differ by no more than this, the
+   * one with more data counts as the later one.
+   */
   private static final long CLOSE_MS = 60_000;
 
-  /** Narrows down the moments from which a command chooses. */
+  /** A filter for the restore points from which a command chooses. */
   @FunctionalInterface
   public interface Candidates {
     List<Moment> among(List<Moment> all) throws InterruptedException;
   }
 
-  /** A moment, and a plain backup with its content, or with that of a time soon after it. */
+  /**
+   * The result of a choice.
+   *
+   * @param files a full backup with the content of the restore point. If the user has asked for a
+   *     time, it can also contain the changes between the restore point and that time
+   */
   public record Chosen(Moment moment, BackupFiles files) {}
 
   /**
-   * Finds a moment.
+   * Finds a restore point, and prepares its files.
    *
-   * @param name the name or the path of a backup or a moment, or null for the newest candidate
-   * @param atMs a time after which nothing may be in the moment, or null
-   * @throws ToyctlException if the moment does not exist or cannot be read, or if the newest one
-   *     lacks something that another one may have
+   * @param name the name or the path of a backup or a restore point, or null for the newest
+   *     candidate
+   * @param atMs the time to restore, or null. The result contains no change after this time
+   * @throws ToyctlException if the restore point does not exist or cannot be read, or if another
+   *     backup may have data that the newest restore point lacks
    */
   public Chosen choose(@Nullable String name, @Nullable Long atMs, Candidates candidates)
       throws InterruptedException {
@@ -81,9 +98,11 @@ public record MomentChoice(BackupDirectory directory) {
   }
 
   /**
-   * The newest moment. If the directory has several histories, that of this host's last backup.
+   * Returns the files of the newest restore point. If it is unclear which one that is, for example
+   * because the directory has several histories, warns and uses the backup that this host last
+   * recorded in its notes.
    *
-   * @param doing begins the warning about that
+   * @param doing the first word of that warning, such as "checking"
    */
   public BackupFiles newestOrOwn(BackupNotes notes, String doing) throws InterruptedException {
     try {
@@ -98,7 +117,9 @@ public record MomentChoice(BackupDirectory directory) {
       directory
           .warnings()
           .accept(doing + " this store's last backup; a restore would stop, because " + e.why());
-      // A restore notes its moment, whose later pieces are not this store's.
+      // If a restore wrote the note, the name has the form BACKUP+N. Use exactly that restore point
+      // then, because the backup's later increments belong to the history before the restore.
+      // Otherwise use the backup's newest restore point.
       return choose(own, WITH_PIECE.matcher(own).matches() ? null : Long.MAX_VALUE, all -> all)
           .files();
     }
@@ -180,7 +201,10 @@ public record MomentChoice(BackupDirectory directory) {
     Moment newest = latest(others);
     for (Moment end : others) {
       Pieces.GapException gap = gaps.get(end.backup());
-      // A later backup has what an earlier one has lost, if the updater has moved on to it.
+      // A missing or damaged increment in an older backup is harmless if the continuous backup has
+      // moved on to the newest backup, which then contains the same changes. If the newest backup
+      // has no increments, that move is not certain, so a gap in the backup just before it is an
+      // error too.
       if (gap != null
           && backups.indexOf(end.backup())
               >= backups.indexOf(newest.backup()) - (newest.piece() == 0 ? 1 : 0)) {
@@ -205,7 +229,10 @@ public record MomentChoice(BackupDirectory directory) {
     return cut(containingAll(last, others, untilMs), backups, untilMs);
   }
 
-  /** Leaves out what the store had given up before the last of these moments. */
+  /**
+   * Leaves out the restore points that the store has abandoned, because an operator has accepted
+   * their loss. The restore point with the latest time always stays.
+   */
   private List<Moment> withoutAbandoned(List<Moment> ends) throws IOException {
     long lastMs = ends.stream().mapToLong(end -> end.state().timeMs()).max().orElseThrow();
     List<Moment> kept = new ArrayList<>();
@@ -267,7 +294,11 @@ public record MomentChoice(BackupDirectory directory) {
     return chosen;
   }
 
-  /** This moment, or the latest of another history if its store had stopped its sales. */
+  /**
+   * Returns the restore point to recommend to the user. This is the given one, unless its store had
+   * stopped its sales after a rollback. In that case it is the latest restore point of another
+   * history, if there is one.
+   */
   private Moment unlessStopped(Moment moment, List<Moment> all) throws InterruptedException {
     try {
       BackupFiles files = open(moment).files();
@@ -275,7 +306,7 @@ public record MomentChoice(BackupDirectory directory) {
           BackupHistory.isStopped(files) ? BackupHistory.notContainedIn(files, all) : List.of();
       return rest.isEmpty() ? moment : unlessStopped(latest(rest), rest);
     } catch (IOException | ToyctlException _) {
-      // The restore of this moment names the damage.
+      // Recommend this restore point anyway. Restoring it will report the damage.
       return moment;
     }
   }

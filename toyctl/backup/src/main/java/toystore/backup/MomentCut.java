@@ -24,11 +24,14 @@ import toystore.internal.stored.journal.PoolCalledOff;
 import toystore.internal.stored.order.LoggedOrder;
 
 /**
- * Finds the store of a time between two moments, such as one in a pause of the updater. It keeps
- * the orders and records of whole log entries, so an exchange stays whole.
+ * Reconstructs the state of the store at a time between two restore points, for example while the
+ * continuous backup was not running. It takes the later restore point, and cuts off the changes
+ * after that time. It never splits the orders and journal records of one Raft log entry, so an
+ * exchange of tickets is either complete or absent.
  *
- * <p>The backups have each product only as it was in both moments. If people have changed one both
- * before and after the time, the cut comes before the first of these changes.
+ * <p>The backups contain each product only in two states: at the earlier and at the later restore
+ * point. If people have edited a product both before and after the requested time, neither state is
+ * right. The cut then moves back to just before the first of these edits.
  */
 final class MomentCut {
   private record Stamp(long logIndex, long timeMs) {}
@@ -39,10 +42,16 @@ final class MomentCut {
   private final List<Stamp> records = new ArrayList<>();
   private final List<ProductChangeLine> changes = new ArrayList<>();
 
-  /** For each product and pool, the times at which people have changed it. */
+  /**
+   * For each product and pool, the times between the two restore points at which people edited it
+   * or called it off. Automatic refills are not included.
+   */
   private final Map<String, TreeSet<Long>> edits = new HashMap<>();
 
-  /** Reads the rows between two moments, of which the later one continues the earlier one. */
+  /**
+   * Reads the orders, records and changes of products between two restore points. {@code after}
+   * must contain all the data of {@code before}.
+   */
   MomentCut(BackupFiles before, BackupFiles after) throws IOException {
     this.before = before;
     this.after = after;
@@ -56,7 +65,8 @@ final class MomentCut {
     }
     try (var rows = new JournalFileReader(after.directory(), after.manifest().journalFiles())) {
       for (JournalRecord row = rows.next(); row != null; row = rows.next()) {
-        // The records of a restore have no time of their own, and go with the next one.
+        // The records that a restore has added have no time of their own. They get the time and the
+        // log index of the next ordinary record.
         if (row.number() >= from.records() && !row.entry().fromRestore()) {
           while (from.records() + records.size() <= row.number()) {
             records.add(new Stamp(row.stamp().logIndex(), row.stamp().wallMs()));
@@ -84,7 +94,9 @@ final class MomentCut {
   }
 
   /**
-   * The store at a time, under this name. It is the earlier moment if nothing happened until then.
+   * Writes the state of the store at {@code untilMs} as a temporary backup with this name, and
+   * returns it. Returns the earlier restore point instead if nothing changed between it and that
+   * time.
    */
   BackupFiles at(long untilMs, BackupDirectory directory, String name)
       throws IOException, InterruptedException {
@@ -122,7 +134,11 @@ final class MomentCut {
         .write(directory, name, end);
   }
 
-  /** The last time up to this one at which each product is as in one of the two moments. */
+  /**
+   * Returns the latest time, at or before {@code timeMs}, that does not lie between two edits of
+   * the same product. At that time, the state of each product is known from one of the two restore
+   * points.
+   */
   private long withWholeProducts(long timeMs) {
     return edits.values().stream()
         .filter(times -> times.first() <= timeMs && timeMs < times.last())
@@ -131,7 +147,13 @@ final class MomentCut {
         .orElse(timeMs);
   }
 
-  /** Each product has just the refills among the first changes. */
+  /**
+   * Returns the products as they were at {@code cutMs}. Each product comes from the restore point
+   * that has its state at that time. Its stocked units are then corrected, so that they include
+   * only the automatic refills before the cut.
+   *
+   * @param kept how many of the changes of products lie before the cut
+   */
   private List<Stock> products(long cutMs, int kept) throws IOException {
     Map<String, Stock> old = new HashMap<>();
     before.products().forEach(row -> old.put(row.name(), row));

@@ -24,20 +24,32 @@ import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.verify.StockReader;
 
 /**
- * Reads a moment of a running store, without an entry in its logs for which a sale could wait.
+ * Reads a consistent state of a running store for a new restore point. It appends no entry to a
+ * Raft log, so no sale has to wait for it.
  *
- * <p>The orders and the catalog have separate logs. If the catalog has the same mark before and
- * after a read of the orders' head, both belong to the instant of that read. Edits that never pause
- * must not stop the backup, so the reader finally takes a catalog that is one request newer than
- * the orders. That catalog still has every product and every unit that these orders need.
+ * <p>The orders and the catalog have separate Raft logs, so no single request reads both. The
+ * reader uses the catalog's <i>mark</i>, a counter that changes with each edit of a product but not
+ * with a sale. It reads the mark, then the head (the end of the orders and the journal), and then
+ * the mark again. If the two marks are equal, the products and the head both belong to the instant
+ * at which the head was read. Otherwise it tries again.
+ *
+ * <p>Edits that never pause must not block the backup. So the reader finally accepts products that
+ * were read just after the head. This is safe, because these products still include every product
+ * and every unit that the orders need.
  */
 final class MomentReader {
-  /** For how long, and at least how often, a reader seeks an instant between two edits. */
+  /**
+   * How long the reader keeps trying to read the head between two edits of the catalog. It makes at
+   * least {@link #TRIES} attempts, even if they take longer.
+   */
   static final Duration PATIENCE = Duration.ofMillis(500);
 
   static final int TRIES = 3;
 
-  /** A glance finds the leader, so a silent host costs only this much. */
+  /**
+   * The time limit of the quick requests with which {@link #hasMoreThan} finds the leaders. A host
+   * that does not answer delays the search only by this much.
+   */
   private static final Duration GLANCE_TIME = Duration.ofSeconds(1);
 
   private static final Duration POLL = Duration.ofMillis(100);
@@ -48,7 +60,9 @@ final class MomentReader {
   private final Duration timeout;
   private final Runnable onSilence;
 
-  /** In both lists, the last known leader comes first. */
+  /**
+   * The order replicas. In this list and in {@link #catalogs}, the last known leader comes first.
+   */
   private final List<Node> orders;
 
   private final List<Node> catalogs;
@@ -80,7 +94,10 @@ final class MomentReader {
     return new ProductHistory(new StockReader(List.copyOf(catalogs), client), timeout);
   }
 
-  /** Finds both leaders, and tells whether they have anything that a moment lacks. */
+  /**
+   * Finds both leaders, and returns whether the store has changed since the restore point. Returns
+   * true if the restore point is null.
+   */
   boolean hasMoreThan(@Nullable Moment moment) throws IOException, InterruptedException {
     OrderHead head = ask(orders, OrderCalls.GLANCE_AT_HEAD.with(NOTHING), GLANCE_TIME);
     CatalogEdits.Mark mark = ask(catalogs, CatalogCalls.GLANCE_AT_EDITS.with(NOTHING), GLANCE_TIME);
@@ -106,12 +123,18 @@ final class MomentReader {
     }
   }
 
-  /** Where the store's rows end. A new leader has applied all entries once it has answered. */
+  /**
+   * Returns where the store's orders and journal end. A newly elected leader answers only after it
+   * has applied all committed entries of the Raft log.
+   */
   OrderHead head() throws IOException, InterruptedException {
     return ask(orders, OrderCalls.HEAD.with(NOTHING), timeout);
   }
 
-  /** Whether the store has everything of a moment, and can give all later rows. */
+  /**
+   * Returns whether the store has all the data of a restore point, and can provide all later orders
+   * and records. It cannot provide orders that it has archived.
+   */
   boolean continues(Moment moment) throws IOException, InterruptedException {
     var _ = head();
     return new StoreHistory(client, timeout).continues(moment.head(), orders.getFirst())
@@ -122,7 +145,8 @@ final class MomentReader {
       throws IOException, InterruptedException {
     Deadline deadline = Deadline.in(timeout);
     Map<String, String> reasons = new TreeMap<>();
-    // A crowded machine gets more time in the second round.
+    // From the second pass over the replicas on, the time limit is three times as long, so that an
+    // overloaded machine can answer.
     for (Duration limit = first; ; limit = deadline.atMost(first.multipliedBy(3))) {
       for (int i = 0; i < group.size(); i++) {
         Node node = group.getFirst();

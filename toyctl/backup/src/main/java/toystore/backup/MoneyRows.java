@@ -22,27 +22,33 @@ import toystore.internal.stored.journal.OrderCancelled;
 import toystore.internal.stored.journal.PaidOut;
 import toystore.internal.stored.order.LoggedOrder;
 
-/** Turns lost orders and records into the list with which an operator settles with the buyers. */
+/**
+ * Turns the orders and journal records that a store has lost into a list of sales, refunds, payouts
+ * and exchanges. The operator uses this list to settle with the buyers.
+ */
 public final class MoneyRows {
   public static final String SALE = "sale";
   public static final String REFUND = "refund";
   public static final String PAYOUT = "payout";
   public static final String EXCHANGE = "exchange";
 
-  /** The old tickets of an exchange. */
+  /** The kind of line for the old tickets that a buyer returned in an exchange. */
   public static final String HANDED_IN = "handed-in";
 
-  /** A refund that staff had yet to pay. */
+  /** The kind of line for a refund that the staff had not yet paid out. */
   public static final String OWED = PaidBy.OWED;
 
   /**
    * One line of the list.
    *
-   * @param amount the value, whether or not anybody has paid it
-   * @param reference that of the checkout, or the label of a payout
-   * @param buyerPaid the money that has moved: positive from the buyer, negative to the buyer
-   * @param paidBy the label of the staff's payment, or "shop"
-   * @param backup a moment that has this line. Two histories can have the same order numbers
+   * @param amount the value of the sale, refund or payout, whether or not anybody has paid it
+   * @param reference the shop's reference of the checkout, or the payment label of a payout
+   * @param buyerPaid the money that has changed hands: positive if the buyer paid it, negative if
+   *     the buyer received it
+   * @param paidBy the label that says how the staff handled the payment, such as "cash", or "shop"
+   *     if the shop handled it
+   * @param backup the name of a restore point that contains this line. It is needed because two
+   *     histories can use the same order numbers
    */
   public record Row(
       String kind,
@@ -60,22 +66,34 @@ public final class MoneyRows {
   private final List<Row> rows = new ArrayList<>();
   private final Map<Long, String> labels = new HashMap<>();
 
-  /** The checkouts of the lost orders that are yet to come. */
+  /**
+   * The checkout of each lost order, by order number. An entry is added with the order's journal
+   * record, and removed when the order itself is added.
+   */
   private final Map<Long, CheckoutRow> checkouts = new HashMap<>();
 
-  /** The value of the old tickets, by the checkout of their exchange. */
+  /**
+   * For each lost exchange, the value of the returned tickets in cents, by the id of the exchange's
+   * checkout.
+   */
   private final Map<UUID, Long> credits = new HashMap<>();
 
   private String backup = "";
 
-  /** The rows of this moment follow: of each part first the records, and then the orders. */
+  /**
+   * Starts reading another restore point. For its full backup and for each of its increments, the
+   * caller must then pass the journal records before the orders.
+   */
   void begin(String moment) {
     backup = moment;
     labels.clear();
     checkouts.clear();
   }
 
-  /** Takes each record, lost or not. */
+  /**
+   * Remembers the payment label of the orders that a record creates. Call it for every record,
+   * whether lost or not.
+   */
   void learn(JournalRecord record) {
     String label =
         record.entry() instanceof CheckoutEntry entry ? PaidBy.of(entry.checkout()) : null;
@@ -84,7 +102,10 @@ public final class MoneyRows {
     }
   }
 
-  /** Takes a lost record. */
+  /**
+   * Adds a line for a lost refund or payout. For a lost record of a checkout, remembers the
+   * checkout for the lines of its orders.
+   */
   void add(JournalRecord record) {
     String time = Instant.ofEpochMilli(record.stamp().wallMs()).toString();
     if (record.entry() instanceof OrderCancelled cancelled) {
@@ -132,7 +153,11 @@ public final class MoneyRows {
             backup));
   }
 
-  /** The first order of an exchange has the whole difference, which is all that has moved. */
+  /**
+   * Adds a line for a lost order. In an exchange, only the difference between the new and the old
+   * tickets has changed hands. The line of the exchange's first order shows that whole difference,
+   * and its other lines show zero.
+   */
   void add(LoggedOrder order) {
     CheckoutRow checkout = checkouts.remove(order.number());
     String label = labels.get(order.number());
@@ -166,7 +191,10 @@ public final class MoneyRows {
     return BigDecimal.valueOf(cents, 2);
   }
 
-  /** By order number, and each order before what became of it. */
+  /**
+   * Returns the lines, sorted by order number. The line that creates an order comes before the
+   * order's refunds and payouts.
+   */
   List<Row> rows() {
     return rows.stream()
         .sorted(

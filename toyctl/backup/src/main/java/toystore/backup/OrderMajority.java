@@ -12,11 +12,12 @@ import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
 /**
- * Asks the order replicas whether they have the same rows as a moment. A leader whose file was
- * changed can apply the log differently, so its word alone is not enough. Not thread-safe.
+ * Checks that a majority of the order replicas has the orders and journal records of a restore
+ * point. Asking the leader alone is not enough: if its H2 file was modified, it can get other
+ * results from the Raft log than its followers. Not thread-safe.
  */
 final class OrderMajority {
-  /** How long the followers get to apply what their leader has applied. */
+  /** How long to wait for the followers to apply the entries that their leader has applied. */
   private static final Duration MAX_LAG = Duration.ofSeconds(5);
 
   private static final Duration ANSWER_TIME = Duration.ofSeconds(1);
@@ -26,7 +27,11 @@ final class OrderMajority {
   private final NodeClient client;
   private final StoreHistory history;
 
-  /** These replicas are asked late, so that a lost host does not delay each moment. */
+  /**
+   * The replicas that did not answer their last request. They are asked only if the other replicas
+   * reach no majority within {@link #ANSWER_TIME}, so that a host that is down does not delay every
+   * restore point.
+   */
   private final Set<Node> silent = new HashSet<>();
 
   OrderMajority(List<Node> replicas, NodeClient client) {
@@ -36,9 +41,10 @@ final class OrderMajority {
   }
 
   /**
-   * Whether a majority has these rows now.
+   * Returns whether a majority has the orders and records up to {@code head}. Does not wait for
+   * replicas to catch up.
    *
-   * @throws IOException if the answer depends on replicas that do not answer
+   * @throws IOException if the result depends on replicas that do not answer
    */
   boolean has(OrderHead head) throws IOException, InterruptedException {
     int holders = 0;
@@ -57,10 +63,12 @@ final class OrderMajority {
   }
 
   /**
-   * Waits until a majority has the rows that the leader had at an index of the log.
+   * Waits until a majority has the orders and records that the leader had at the Raft log index of
+   * {@code head}.
    *
-   * @return false if too few replicas answer, or have come that far, to decide this
-   * @throws IOException if a majority has applied that entry, and has other rows
+   * @return true if a majority has them. False if this stays undecided, because too few replicas
+   *     answer or have applied that index
+   * @throws IOException if a majority has applied that index, but has other orders or records
    */
   boolean confirms(OrderHead head) throws IOException, InterruptedException {
     if (replicas.size() == 1) {
@@ -68,7 +76,8 @@ final class OrderMajority {
     }
     Set<Node> agreeing = new HashSet<>();
     Set<Node> contradicting = new HashSet<>();
-    // A majority usually agrees within this time, which spares the costly requests.
+    // A majority usually agrees before this deadline. Until then, skip the expensive requests:
+    // those for the applied index, and those to replicas that did not answer.
     Deadline usual = Deadline.in(ANSWER_TIME);
     for (Deadline limit = Deadline.in(MAX_LAG); !limit.passed(); limit.pause(POLL)) {
       for (Node replica : replicas) {
@@ -76,7 +85,9 @@ final class OrderMajority {
           continue;
         }
         try {
-          // The index is read before the rows, so that a lagging replica never seems to contradict.
+          // Read the applied index before comparing the orders and records. Otherwise a lagging
+          // replica could catch up between the two requests, and would seem to contradict the
+          // leader.
           boolean applied = usual.passed() && appliedIndex(replica) >= head.index();
           if (history.isAncestor(head, replica)) {
             agreeing.add(replica);

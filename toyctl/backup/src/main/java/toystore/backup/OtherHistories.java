@@ -18,8 +18,10 @@ import toystore.internal.stored.journal.RestoreEffects;
 import toystore.internal.stored.order.LoggedOrder;
 
 /**
- * Reads each backup whose journal goes beyond a restored one, also if its loss is known. So a
- * restore learns which secrets and codes have ended, and which tickets have got in.
+ * Collects the changes that a restore must not undo. It reads each backup that has journal records
+ * which the restored backup lacks, even if an operator has already accepted the loss of these
+ * records. From them it learns which secrets of access tokens were revoked or replaced, which
+ * ticket codes were replaced, and which tickets were admitted.
  */
 public final class OtherHistories implements PieceFile.Sink {
   private final BackupFiles restored;
@@ -27,7 +29,11 @@ public final class OtherHistories implements PieceFile.Sink {
   private final TokenHistory tokens = new TokenHistory();
   private final TicketHistory tickets;
 
-  /** The backups whose last record no intact journal has shown yet, the longest last. */
+  /**
+   * The last restore point of each backup that must still be read, sorted by the length of its
+   * journal, the longest last. A backup is removed from this list when its last record is found in
+   * another intact journal.
+   */
   private final List<Moment> unread = new ArrayList<>();
 
   private @Nullable RestoreEffects effects;
@@ -40,7 +46,10 @@ public final class OtherHistories implements PieceFile.Sink {
     this.tickets = new TicketHistory(restored);
   }
 
-  /** Reads the backups, and leaves their changes for the order leader of the restored store. */
+  /**
+   * Reads the backups, and writes the collected changes of tokens and tickets to files in the data
+   * directory. The order leader of the restored store applies them from there.
+   */
   public void saveChanges(Path data) throws IOException {
     for (BackupFiles backup : directory.all(_ -> {})) {
       if (backup.manifest().store().equals(restored.manifest().store())) {
@@ -65,12 +74,17 @@ public final class OtherHistories implements PieceFile.Sink {
     changedTickets = tickets.save(data);
   }
 
-  /** What the restore does, once the backups are read. */
+  /**
+   * Returns the effects of the restore on checkouts and tokens. Call {@link #saveChanges} first.
+   */
   public RestoreEffects effects() {
     return requireNonNull(effects).without(tokens.revoked());
   }
 
-  /** The number of tickets whose later changes the store will repeat. */
+  /**
+   * Returns the number of tickets with changes after the restore point that the restored store will
+   * apply again.
+   */
   public int changedTickets() {
     return changedTickets;
   }
@@ -100,7 +114,8 @@ public final class OtherHistories implements PieceFile.Sink {
 
   private void readJournal(BackupFiles base) throws IOException {
     try (var records = new JournalFileReader(base.directory(), base.manifest().journalFiles())) {
-      // A damaged record could name somebody else's ticket.
+      // Check each record against the hash chain, because a damaged record could refer to the wrong
+      // ticket.
       JournalChain chain = new JournalChain();
       for (JournalRecord row = records.next(); row != null; row = records.next()) {
         chain.add(row);

@@ -18,18 +18,21 @@ import toystore.internal.stored.catalog.Stock;
 import toystore.toyctl.cluster.RowProgress;
 
 /**
- * Writes the first rows of other backups as a temporary one, which lasts until the directory is
- * closed. The same arguments always give the same rows.
+ * Writes a temporary backup that contains the first orders, journal records and changes of products
+ * of other backups. It is deleted when the {@link BackupDirectory} is closed. The same arguments
+ * always produce the same rows.
  *
- * @param rows where the orders and records come from
- * @param catalog has the changes of products
- * @param products their sold and reserved units are worked out anew
+ * @param rows the sources of the orders and records
+ * @param catalog the backup that provides the changes of products
+ * @param products the products to write. Their sold and reserved units are recomputed from the
+ *     orders and records
  */
 record PartialBackup(
     RowSources rows, BackupFiles catalog, List<Stock> products, @Nullable String settings) {
 
   /**
-   * @param end only its time, its index and its numbers of rows count
+   * @param end where the new backup ends. Only its time, its log index and its counts are used, and
+   *     its hashes are ignored
    */
   BackupFiles write(BackupDirectory directory, String name, Moment.State end)
       throws IOException, InterruptedException {

@@ -28,17 +28,20 @@ import toystore.internal.text.FailureText;
 import toystore.toyctl.cluster.TextTable;
 
 /**
- * Reads and checks a piece: what a store has changed from one moment to the next. The file {@code
- * README.txt} of a backup describes the format.
+ * Reads and verifies the file of one increment. An increment contains the changes of a store from
+ * one restore point to the next. The file {@code README.txt} of a backup describes the format.
  */
 final class PieceFile implements Closeable {
   static final int FORMAT = 1;
 
   /**
-   * The first line. The products, the changes, the records and the orders follow.
+   * The first line of the file. It is followed by the products, the changes of products, the
+   * journal records and the orders.
    *
-   * @param whole whether the products replace all earlier ones
-   * @param settings the text of the settings file, or null if it was not read
+   * @param whole whether the file has all products, which replace the earlier ones. Otherwise it
+   *     has only the edited products
+   * @param settings the text of the store's settings file, or null if this increment does not save
+   *     the settings
    */
   record Header(
       int format,
@@ -50,7 +53,10 @@ final class PieceFile implements Closeable {
       int products,
       @Nullable String settings) {}
 
-  /** Receives the content. It counts only if the whole piece is then found intact. */
+  /**
+   * Receives the content of an increment while it is read. Damage can be detected as late as the
+   * end of the file, so the content is valid only if the read then succeeds.
+   */
   interface Sink {
     Sink NONE = new Sink() {};
 
@@ -64,11 +70,17 @@ final class PieceFile implements Closeable {
 
     default void order(LoggedOrder order) throws IOException {}
 
-    /** What the piece's orders and records do to each product and pool. */
+    /**
+     * Receives the quantities that the increment's orders have ordered, and the units that its
+     * journal records have moved, for each product and pool.
+     */
     default void units(Map<String, Long> ordered, Map<String, Units> moved) {}
   }
 
-  /** The piece is at fault, and not the place to which its rows are copied. */
+  /**
+   * Signals that the increment itself is missing or unusable. It distinguishes this from a failure
+   * of the {@link Sink}, such as a failed write of the copied rows.
+   */
   static final class UnreadableException extends IOException {
     UnreadableException(Path file, String why, @Nullable Throwable cause) {
       super("the piece " + file + " " + why, cause);
@@ -88,9 +100,9 @@ final class PieceFile implements Closeable {
   }
 
   /**
-   * Reads a whole piece.
+   * Reads a whole increment into the sink, and returns its header.
    *
-   * @param before the moment that it must continue, or null for any
+   * @param before the state at which the increment must begin, or null to accept any
    */
   static Header read(Path file, Moment.@Nullable State before, Sink sink) throws IOException {
     try (PieceFile piece = new PieceFile(file)) {
@@ -125,7 +137,7 @@ final class PieceFile implements Closeable {
     while (orders.next() < to.orders()) {
       sink.order(checked(() -> added(next(LoggedOrder.class), orders::add)));
     }
-    // At the end of the file, gzip compares its checksum.
+    // Read to the end of the file, because only then does gzip verify its checksum.
     if (checked(lines::read) >= 0
         || !records.hash().equals(to.recordHash())
         || !orders.hash().equals(to.orderHash())) {

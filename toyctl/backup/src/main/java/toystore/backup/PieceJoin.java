@@ -31,12 +31,14 @@ import toystore.internal.stored.order.LoggedOrder;
 import toystore.toyctl.cluster.RowProgress;
 
 /**
- * Turns a moment into a plain backup, which is all that the nodes can read. It is temporary, and
- * has links to the large files of the base. The same moment always gives the same rows.
+ * Joins a full backup (the base) and its increments into one full backup, because the nodes cannot
+ * read increments. The result is temporary, and refers to the large files of the base through
+ * symbolic links. The same restore point always produces the same rows.
  *
- * <p>{@link #intoBase} copies the temporary backup into files of the usual size. Meanwhile the old
- * backup gets further pieces, and the first piece of the new one repeats their rows. So the two
- * overlap, and each can be deleted alone.
+ * <p>{@link #intoBase} copies such a temporary backup into a new permanent backup with files of the
+ * usual size. Meanwhile the old backup keeps getting increments, and the first increment of the new
+ * backup repeats their rows. So the two backups overlap, and either can be deleted without harming
+ * the other.
  */
 final class PieceJoin implements PieceFile.Sink {
   private final Map<String, Stock> products = new LinkedHashMap<>();
@@ -62,14 +64,20 @@ final class PieceJoin implements PieceFile.Sink {
     }
   }
 
-  /** The files of a moment, which last until the directory is closed. */
+  /**
+   * Returns a restore point as a full backup. If the restore point has increments, the result is
+   * temporary, and is deleted when the directory is closed.
+   */
   static BackupFiles open(BackupDirectory directory, Moment moment)
       throws IOException, InterruptedException {
     BackupFiles base = directory.fetch(moment.backup());
     return moment.piece() == 0 ? base : join(directory, BaseRepair.intact(directory, base), moment);
   }
 
-  /** Adds the pieces of a moment to its backup, or to a copy of that. */
+  /**
+   * Joins the increments of a restore point with {@code base}, which is the restore point's full
+   * backup or a repaired copy of it.
+   */
   static BackupFiles join(BackupDirectory directory, BackupFiles base, Moment moment)
       throws IOException {
     if (moment.piece() == 0) {
@@ -132,7 +140,10 @@ final class PieceJoin implements PieceFile.Sink {
     return last.count() == 0 ? files : Stream.concat(files.stream(), Stream.of(last)).toList();
   }
 
-  /** Writes a moment as a new backup of the directory. The store is not asked. */
+  /**
+   * Writes a restore point as a new full backup in the directory. It reads only backups, and sends
+   * no request to the store.
+   */
   static BackupFiles intoBase(BackupDirectory directory, Moment moment, int rowsPerFile)
       throws IOException, InterruptedException {
     BackupFiles joined = open(directory, moment);

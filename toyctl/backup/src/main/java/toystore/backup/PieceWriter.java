@@ -23,23 +23,33 @@ import toystore.settings.StoreConfig;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
 /**
- * Adds the next piece to a backup, and checks each row on the way. It keeps only a page in memory.
+ * Reads the latest changes from a running store, and adds them to a backup as its next increment.
+ * It checks each order and journal record against its running hash while copying it. It keeps only
+ * one page of rows in memory at a time.
  */
 record PieceWriter(StoreConfig config, NodeClient client, Duration timeout, MomentReader store) {
-  /** The store does not continue the backup, or has been restored since. */
+  /**
+   * Signals that the store no longer has the history of the backup: it lacks some of the backup's
+   * data, or it has been restored since.
+   */
   static final class OtherHistoryException extends IOException {
     OtherHistoryException(Moment moment) {
       super("the store was restored or replaced after " + moment.name());
     }
   }
 
-  /** Returns the new moment, or null if another updater has added the piece. */
+  /**
+   * Adds the increment after {@code last}, and returns the new restore point. Returns null if
+   * another continuous backup has already added an increment with that number.
+   */
   @Nullable Moment append(BackupDirectory directory, Moment last, boolean withSettings)
       throws IOException, InterruptedException {
     MomentReader.Found now = store.read(last.mark());
     boolean confirmed = store.majority().confirms(now.head());
     CatalogEdits edits = now.edits();
-    // Each rescue starts a new process of the catalog, and so do new settings.
+    // whole() is true if another catalog process answers than the last time. Every restore,
+    // recovery and heal starts a new catalog process, and so does a change of the settings. So this
+    // is the time to check the store's history, and to save the settings below.
     if (edits.whole() && !store.continues(last)) {
       throw new OtherHistoryException(last);
     }
@@ -113,7 +123,9 @@ record PieceWriter(StoreConfig config, NodeClient client, Duration timeout, Mome
         CheckedRows<LoggedOrder> orders = sources.orders()) {
       while (journal.next() < to.records()) {
         JournalRecord record = records.read(journal.next(), journal::add);
-        // The old host can return, and then continues this backup.
+        // Never add the record of a restore to a backup from before that restore. A host that
+        // missed the restore can return with the old history, and will then add increments to this
+        // backup.
         if (record.entry() instanceof JournalEntry.Restored) {
           throw new OtherHistoryException(last);
         }

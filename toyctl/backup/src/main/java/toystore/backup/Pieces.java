@@ -20,15 +20,19 @@ import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
 
 /**
- * The pieces in the directory of one backup. They are numbered from 1 and never change, and each
- * states the moment that it continues. Folders of a thousand let two listings find the last one.
+ * The increments of one backup. They are numbered from 1 and never change. Each increment states
+ * the restore point at which it begins. They are stored in folders of a thousand, so two directory
+ * listings are enough to find the last increment.
  */
 public record Pieces(BackupDirectory directory, BackupFiles backup) {
   private static final String SUFFIX = ".jsonl.gz";
   private static final int PER_FOLDER = 1_000;
   private static final int PARALLEL_FETCHES = 16;
 
-  /** The moments end before a piece that cannot be read. */
+  /**
+   * Signals that an increment is missing or damaged, so that no later restore point of the backup
+   * can be restored. The field {@code intact} is the last restore point before the gap.
+   */
   static final class GapException extends ToyctlException {
     final transient Moment intact;
 
@@ -59,7 +63,7 @@ public record Pieces(BackupDirectory directory, BackupFiles backup) {
         .resolve(String.format(Locale.ROOT, "%06d/%09d%s", number / PER_FOLDER, number, SUFFIX));
   }
 
-  /** The highest number of a piece, or 0. */
+  /** Returns the number of the last increment, or 0 if there is none. */
   public long last() throws IOException {
     BackupTarget target = directory.target();
     for (String thousand : target.list(folder()).reversed()) {
@@ -72,7 +76,10 @@ public record Pieces(BackupDirectory directory, BackupFiles backup) {
     return 0;
   }
 
-  /** The moment of the last piece that can be read. The pieces before it are not checked. */
+  /**
+   * Returns the restore point of the last readable increment, or that of the full backup if no
+   * increment is readable. Does not check the earlier increments.
+   */
   public Moment newest() throws IOException {
     return newestUpTo(last());
   }
@@ -97,7 +104,11 @@ public record Pieces(BackupDirectory directory, BackupFiles backup) {
     return new Moment(backup, number, header.after(), header.mark());
   }
 
-  /** The numbers from one piece to another. A bucket is asked for several pieces at a time. */
+  /**
+   * Iterates over the numbers from {@code first} to {@code last}, inclusive, and fetches each
+   * increment before it returns its number. From a bucket, it downloads several increments in
+   * parallel.
+   */
   Iterator<Long> fetching(long first, long last) {
     return LongStream.rangeClosed(first, last)
         .boxed()
@@ -117,10 +128,12 @@ public record Pieces(BackupDirectory directory, BackupFiles backup) {
   }
 
   /**
-   * Checks the pieces up to a number, and returns the last moment that is not after a time. It
-   * stops at the first later one, because a clock that went back must not let later changes in.
+   * Reads and checks the increments up to number {@code last}, and returns the last restore point
+   * that is not later than {@code untilMs}. It stops at the first increment with a later time. If
+   * the clock was set back, a subsequent increment can have an earlier time again, but it contains
+   * later changes.
    *
-   * @throws GapException if a piece is missing or damaged
+   * @throws GapException if an increment is missing or damaged
    */
   Moment replay(long last, long untilMs, PieceFile.Sink sink) throws IOException {
     return replay(Moment.of(backup), last, untilMs, sink);
@@ -142,7 +155,11 @@ public record Pieces(BackupDirectory directory, BackupFiles backup) {
     return reached;
   }
 
-  /** Checks the pieces after a checked moment, and that the earlier ones are still there. */
+  /**
+   * Reads and checks the increments after {@code checked}, up to number {@code last}, and returns
+   * the last restore point. For the earlier increments, it only checks that their files still
+   * exist.
+   */
   Moment checkAfter(Moment checked, long last) throws IOException {
     Set<String> names = Set.of();
     for (long number = 1; number <= checked.piece(); number++) {

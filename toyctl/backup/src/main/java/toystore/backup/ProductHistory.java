@@ -27,14 +27,15 @@ import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.verify.StockReader;
 
 /**
- * Reads the changes of products.
+ * Reads the change history of the products from the catalog.
  *
  * @param timeout the time limit for one page
  */
 record ProductHistory(StockReader catalog, Duration timeout) {
   /**
-   * The changes that this stock contains, oldest first. Each change raises the version of its
-   * product, so a later change has a higher version than the product in this stock.
+   * Returns the changes that are already reflected in {@code stock}, oldest first. Each change
+   * raises the version of its product. So the result ends before the first change whose version is
+   * higher than that of its product in {@code stock}.
    */
   ChangesFile.Pages<InterruptedException> upTo(List<Stock> stock) {
     Map<String, Long> versions = new HashMap<>();
@@ -45,7 +46,10 @@ record ProductHistory(StockReader catalog, Duration timeout) {
             .toList();
   }
 
-  /** Identifies the last of the first changes. It is empty if the catalog has no such change. */
+  /**
+   * Returns the {@link ProductChangeLine#identity} of the change with the number {@code count - 1},
+   * or an empty string if the catalog has no such change.
+   */
   String lastOf(long count) throws InterruptedException {
     List<ProductChangeLine> last = count == 0 ? List.of() : after(count - 2, 1);
     return last.isEmpty() ? "" : last.getFirst().identity();
@@ -85,7 +89,10 @@ record ProductHistory(StockReader catalog, Duration timeout) {
     return page;
   }
 
-  /** The setup that a listed change sets, or null if it sets none. */
+  /**
+   * Returns the changes of the sale setup in one entry of the catalog's JSON response, or null if
+   * the entry does not change the setup.
+   */
   private static @Nullable SetupChange setup(JsonNode change) throws IOException {
     var setup =
         new SetupChange(

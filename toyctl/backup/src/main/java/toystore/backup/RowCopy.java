@@ -19,11 +19,15 @@ import toystore.internal.stored.journal.JournalChain.Units;
 import toystore.toyctl.cluster.RowProgress;
 
 /**
- * Writes the files with the orders or the records of a backup. Each row is checked against its
- * running hash, also in a reused file. Memory use does not depend on the number of rows.
+ * Writes the files with the rows of a backup, which are either its orders or its journal records.
+ * It reuses the full files of earlier backups where it can. Each row is checked against its running
+ * hash, also in a reused file. Memory use does not depend on the number of rows.
  */
 final class RowCopy {
-  /** Writes a new file with rows that it checks. */
+  /**
+   * Writes a new file with {@code count} rows from row number {@code first} on, and checks each row
+   * against its running hash.
+   */
   interface NewFile {
     RowKind.Span write(long first, String hashBefore, long count)
         throws IOException, InterruptedException;
@@ -50,7 +54,7 @@ final class RowCopy {
   }
 
   /**
-   * @param target the directory of the backup
+   * @param target the directory of the new backup
    * @param rowsPerFile the number of rows in each file except the last one
    */
   RowCopy(
@@ -69,9 +73,11 @@ final class RowCopy {
   }
 
   /**
-   * All rows of one kind.
+   * The result of copying all orders, or all journal records.
    *
-   * @param reused the source of each reused file, by its name
+   * @param hash the running hash of the last row
+   * @param reused a map from the name of each reused file to the file of an earlier backup from
+   *     which it was taken
    */
   record Copied(
       List<BackupManifest.OrderFile> files,
@@ -80,10 +86,11 @@ final class RowCopy {
       Map<String, Path> reused) {}
 
   /**
-   * Copies this many rows.
+   * Copies the first {@code rows} rows into the new backup.
    *
-   * @param earlier the backups in the same directory that these rows continue, the newest first
-   * @throws IOException if the files cannot be written, or if no source has a row intact
+   * @param earlier the backups in the same directory and of the same history whose files may be
+   *     reused, the newest first
+   * @throws IOException if the files cannot be written, or if no source has an intact copy of a row
    */
   Copied copy(long rows, List<BackupFiles> earlier, NewFile file)
       throws IOException, InterruptedException {
@@ -96,7 +103,10 @@ final class RowCopy {
     return new Copied(files, hash, units, reused);
   }
 
-  /** The copies on the disk, the newest first. Hard links to one file are one copy. */
+  /**
+   * Returns the files of earlier backups that contain exactly the rows of the next file, the newest
+   * first. Hard links to the same file count as one copy.
+   */
   private List<Earlier> copiesOfNextFile(List<BackupFiles> backups) {
     Map<Object, Earlier> copies = new LinkedHashMap<>();
     for (BackupFiles backup : backups) {
@@ -116,8 +126,12 @@ final class RowCopy {
   }
 
   /**
-   * Takes an intact copy if there is one. Backups share files to save space, but none shares a file
-   * with the backup before it. Otherwise one bad block would spoil them all.
+   * Adds an intact copy of the next file to the new backup, and returns false if there is none.
+   *
+   * <p>Backups share files through hard links to save space. But a backup never shares a file with
+   * the backup directly before it, because one bad block would otherwise damage all backups. So
+   * this method first tries to link to an older copy. It uses the newest copy last, and then copies
+   * its bytes.
    */
   private boolean reuse(List<Earlier> copies) throws IOException {
     for (int i = 1; i <= copies.size(); i++) {

@@ -16,7 +16,10 @@ import toystore.internal.stored.journal.JournalChain.Units;
 import toystore.internal.stored.journal.JournalRecord;
 import toystore.internal.stored.order.LoggedOrder;
 
-/** The two kinds of rows that are numbered, chained by a running hash, and never change. */
+/**
+ * The two kinds of rows in a backup: orders and journal records. Rows of both kinds are numbered
+ * and never change. Each row has a running hash, which also covers all earlier rows of its kind.
+ */
 enum RowKind {
   ORDERS,
   RECORDS;
@@ -25,7 +28,8 @@ enum RowKind {
    * A file whose rows were checked.
    *
    * @param hash the running hash of its last row
-   * @param units what its rows do to each product and pool
+   * @param units for each product and pool, the units that the file's rows have ordered, reserved
+   *     or returned
    */
   record Span(OrderFile file, String hash, Map<String, Units> units) {
     Span(OrderFile file, OrderChain chain) {

@@ -18,7 +18,10 @@ import toystore.internal.stored.order.LoggedOrder;
 import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
-/** The places from which a backup takes its orders and records, the preferred one first. */
+/**
+ * The replicas and backups from which a new backup reads its orders and journal records. Sources
+ * are tried in the sequence in which they were added.
+ */
 final class RowSources {
   private final List<Source<LoggedOrder>> orders = new ArrayList<>();
   private final List<Source<JournalRecord>> records = new ArrayList<>();
@@ -29,10 +32,10 @@ final class RowSources {
   }
 
   /**
-   * Adds order replicas.
+   * Adds order replicas as sources.
    *
-   * @param orderEnd the orders before this number are read ahead
-   * @param recordEnd the same for the journal
+   * @param orderEnd pages of orders are prefetched up to this order number, exclusive
+   * @param recordEnd pages of journal records are prefetched up to this record number, exclusive
    * @param timeout the time limit for one page
    */
   RowSources replicas(
@@ -46,7 +49,10 @@ final class RowSources {
     return this;
   }
 
-  /** Adds backups whose orders the store continues. */
+  /**
+   * Adds backups as sources of orders. Their orders must be the first orders of the history that is
+   * being copied.
+   */
   RowSources ordersOf(List<BackupFiles> backups) {
     for (BackupFiles backup : backups) {
       orders.add(
@@ -60,7 +66,10 @@ final class RowSources {
     return this;
   }
 
-  /** Adds backups whose journal the store continues. */
+  /**
+   * Adds backups as sources of journal records. Their journals must be the beginning of the journal
+   * that is being copied.
+   */
   RowSources recordsOf(List<BackupFiles> backups) {
     for (BackupFiles backup : backups) {
       records.add(

@@ -12,7 +12,11 @@ import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
-/** Asks the order leader whether the store has stopped its sales, and tells it of a loss. */
+/**
+ * The client for the stop of sales, which takes effect when backups prove that a store has lost
+ * sales. It asks the order leader whether sales are stopped, reports a loss to stop them, and
+ * accepts a loss to resume them.
+ */
 public record SalesStop(StoreConfig config, NodeClient client, Duration timeout) {
   public WentBack.State state() throws IOException, InterruptedException {
     return client.ask(leader(), OrderCalls.LOSS_STATE.with(NOTHING), timeout);
@@ -22,7 +26,10 @@ public record SalesStop(StoreConfig config, NodeClient client, Duration timeout)
     return List.of(client.ask(leader(), OrderCalls.RESTORES.with(NOTHING), timeout));
   }
 
-  /** Lets the store sell again. From this order number on, a write needs its proof. */
+  /**
+   * Accepts the loss, so that the store sells again. The store reuses the order numbers from {@code
+   * firstOrder} on, so each request that changes such an order must then include the order's proof.
+   */
   public void accept(long firstOrder) throws IOException, InterruptedException {
     report(new WentBack.Report("", new WentBack(firstOrder, true)));
   }

@@ -16,7 +16,9 @@ import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
 /**
- * Compares the orders of a running store with those of a backup.
+ * Finds the backups that belong to the history of a running store, by comparing their orders and
+ * journal records with those of an order replica. The store <i>continues</i> a backup if its orders
+ * and its journal begin with those of the backup.
  *
  * @param timeout the time limit for one request
  */
@@ -24,11 +26,12 @@ record StoreHistory(NodeClient client, Duration timeout) {
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
 
   /**
-   * Whether the orders of a backup are the first orders of the store. One order is enough for this
-   * comparison, because its running hash depends on all earlier orders.
+   * Returns whether the orders of a backup are the first orders of the store. It is enough to
+   * compare the backup's last order, because its running hash depends on all earlier orders.
    *
    * @param replica an order replica
-   * @return false also if the backup lacks archived orders, because the store cannot complete it
+   * @return false also if the backup ends before the store's last archived order, because the store
+   *     could not provide the orders in between
    * @throws IOException if the replica does not answer
    */
   boolean beginsWith(OrderHead backup, Node replica) throws IOException, InterruptedException {
@@ -41,21 +44,28 @@ record StoreHistory(NodeClient client, Duration timeout) {
   }
 
   /**
-   * The backups that the store continues, as far as the first replica that answers knows. If there
-   * are none, returns all, so that the caller can say what is wrong with the newest one.
+   * Returns the restore points that the store continues, according to the first replica that
+   * answers. If there are none, returns all restore points, so that the caller can report what is
+   * wrong with the newest one.
    */
   List<Moment> own(List<Moment> backups, List<Node> replicas) throws InterruptedException {
     List<Moment> own = select(backups, Moment::head, replicas, this::continues);
     return own.isEmpty() ? backups : own;
   }
 
-  /** The backups that {@link #beginsWith} accepts. */
+  /**
+   * Returns the backups whose orders are the first orders of the store; see {@link #beginsWith}.
+   */
   List<BackupFiles> withFirstOrders(List<BackupFiles> backups, List<Node> replicas)
       throws InterruptedException {
     return select(backups, backup -> backup.manifest().head(), replicas, this::beginsWith);
   }
 
-  /** The backups of this store. The journal alone decides for those that end in archived orders. */
+  /**
+   * Returns the backups that are earlier states of the store. If a backup ends among the orders
+   * that the store has archived, its last order cannot be compared, so only its journal is
+   * compared.
+   */
   List<BackupFiles> ancestors(List<BackupFiles> backups, List<Node> replicas)
       throws InterruptedException {
     return select(backups, backup -> backup.manifest().head(), replicas, this::isAncestor);
@@ -69,7 +79,8 @@ record StoreHistory(NodeClient client, Duration timeout) {
   }
 
   /**
-   * The replicas that have a leader, or else all. One without a leader may have missed a restore.
+   * Returns the replicas that report a leader, or all replicas if none does. A replica without a
+   * leader may have missed a restore, and may still have the old history.
    */
   List<Node> ofStore(List<Node> replicas) throws InterruptedException {
     Map<Node, ProbeResult> probes = client.probeAll(replicas, PROBE_TIMEOUT);
@@ -105,7 +116,7 @@ record StoreHistory(NodeClient client, Duration timeout) {
     return List.of();
   }
 
-  /** Whether the journal of a backup is the beginning of the store's journal. */
+  /** Returns whether the journal of a backup is the beginning of the store's journal. */
   private boolean journalBeginsWith(OrderHead backup, Node replica)
       throws IOException, InterruptedException {
     return backup.records() == 0
@@ -114,7 +125,7 @@ record StoreHistory(NodeClient client, Duration timeout) {
             .anyMatch(last -> last.hash().equals(backup.recordHash()));
   }
 
-  /** Whether the store continues both the orders and the journal of a backup. */
+  /** Returns whether the store's orders and its journal both begin with those of a backup. */
   boolean continues(OrderHead backup, Node replica) throws IOException, InterruptedException {
     return beginsWith(backup, replica) && journalBeginsWith(backup, replica);
   }

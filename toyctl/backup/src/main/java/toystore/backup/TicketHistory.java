@@ -25,15 +25,17 @@ import toystore.internal.stored.ticket.DroppedTicket;
 import toystore.internal.stored.ticket.DroppedTicket.Change;
 
 /**
- * Finds the admissions, undos and replacements that other histories have for the orders of a
- * restored moment (docs/internals/design/tickets.md#after-a-restore). It keeps only the changes
- * that this moment lacks in memory.
+ * Finds the changes of tickets that a restore must apply again: admissions, undone admissions and
+ * replacements of codes (docs/internals/design/tickets.md#after-a-restore). These are changes that
+ * other histories in the backups have for orders of the restored backup, and that the restored
+ * backup lacks. Only these missing changes are kept in memory.
  */
 final class TicketHistory implements Closeable {
   /**
-   * What a sequence of changes concerns.
+   * Identifies one sequence of changes of a ticket. The admissions and undone admissions at one
+   * door form a sequence, and the replacements of the ticket's code form another.
    *
-   * @param at the place of admissions and undos, or null for the replacements of the code
+   * @param at the door of the admissions, or null for the replacements of the code
    */
   private record Subject(long order, int unit, @Nullable String at) {
     static final Comparator<Subject> CODE_LAST =
@@ -46,13 +48,23 @@ final class TicketHistory implements Closeable {
     }
   }
 
-  /** Another history, which has its first orders and records in common with the restored one. */
+  /**
+   * Another history in the backups. It has its first {@code sharedOrders} orders and its first
+   * {@code sharedRecords} journal records in common with the restored backup.
+   */
   private static final class Other {
     private final Map<Subject, List<Change>> dropped = new HashMap<>();
     private long sharedOrders;
     private long sharedRecords;
 
-    /** The changes that follow the last restored one. There are none if this history lacks that. */
+    /**
+     * Returns this history's changes of a subject that come after {@code last}. The result is empty
+     * if this history has a different order under that number, or does not contain the change
+     * {@code last}.
+     *
+     * @param last the last record about the subject in the restored backup, or null if there is
+     *     none
+     */
     List<Change> after(Subject subject, @Nullable JournalRecord last) {
       List<Change> changes = dropped.getOrDefault(subject, List.of());
       if (subject.order() >= sharedOrders) {
@@ -83,7 +95,8 @@ final class TicketHistory implements Closeable {
     Other other = others.getLast();
     if (kept.hasRecord(record.number(), record.hash())) {
       other.sharedRecords = record.number() + 1;
-      // The records of a restore can be the same after different orders.
+      // A shared record shows that the orders before it are shared too. The records of a restore
+      // are an exception, because they can be identical in histories with different orders.
       other.sharedOrders = record.entry().fromRestore() ? other.sharedOrders : record.ordersAfter();
     } else if (record.entry() instanceof TicketEntry entry
         && entry.order() < restored.manifest().orders().count()) {
@@ -94,7 +107,10 @@ final class TicketHistory implements Closeable {
     }
   }
 
-  /** Whether the restored moment has this order of the other history, and so all earlier ones. */
+  /**
+   * Returns whether the restored backup has this order of the other history. If so, records that
+   * the two share this order and all earlier orders.
+   */
   boolean compare(LoggedOrder order) {
     Other other = others.getLast();
     boolean shared = kept.hasOrder(order.number(), order.hash());
@@ -103,7 +119,9 @@ final class TicketHistory implements Closeable {
   }
 
   /**
-   * A purchase can lack a record, so only its row shows whether its number names the same order.
+   * Compares the orders of the other history's full backup with the restored orders, if a change
+   * concerns an order that is not yet known to be shared. The journals cannot always decide this,
+   * because a purchase can create an order without a journal record.
    */
   void compareOrders(BackupFiles base) {
     Other other = others.getLast();
@@ -115,16 +133,18 @@ final class TicketHistory implements Closeable {
           order = orders.next();
         }
       } catch (IOException _) {
-        // The changes of the orders before the damage are still repeated.
+        // The backup is damaged. The changes for the orders that were compared before the damage
+        // are still applied.
       }
     }
   }
 
   /**
-   * Leaves the changes for the order leader of the restored store.
+   * Writes the changes to a file in the data directory, from which the order leader of the restored
+   * store applies them.
    *
-   * @param data a directory that the caller syncs
-   * @return the number of their tickets
+   * @param data the data directory, which the caller must fsync
+   * @return the number of tickets that have changes
    */
   int save(Path data) throws IOException {
     Set<Subject> subjects = new TreeSet<>(Subject.CODE_LAST);
@@ -159,8 +179,12 @@ final class TicketHistory implements Closeable {
   }
 
   /**
-   * The changes of the history that has the most. If two histories contradict each other, the
-   * ticket counts as admitted, and none of its codes is trusted.
+   * Returns the changes of a subject that the restored store must apply. They come from the history
+   * that has the most changes.
+   *
+   * <p>If two histories contradict each other, the result is the cautious choice. For admissions,
+   * the ticket ends up as admitted. For replacements, the ticket gets a new code, so that no code
+   * of either history is valid.
    */
   private List<Change> due(Subject subject, @Nullable JournalRecord lastKept) {
     List<List<Change>> known =

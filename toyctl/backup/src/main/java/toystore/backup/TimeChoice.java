@@ -15,13 +15,19 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
 /**
- * Finds the two moments between which a {@link MomentCut} has the store of a time.
+ * Produces the state of the store at the time {@code untilMs}. It finds the restore points before
+ * and after that time, and lets a {@link MomentCut} cut between them.
  *
- * @param backups the oldest first
- * @param name that of the result
+ * @param backups all backups, the oldest first
+ * @param name the name of the temporary backup that is produced
  */
 record TimeChoice(BackupDirectory directory, List<BackupFiles> backups, long untilMs, String name) {
-  /** The store at the time, given the last moment up to it. */
+  /**
+   * Returns a backup with the state of the store at {@code untilMs}. Falls back to the files of
+   * {@code last} if no later restore point can be used.
+   *
+   * @param last the last restore point that is not after {@code untilMs}
+   */
   BackupFiles after(MomentChoice.Chosen last) throws IOException, InterruptedException {
     Moment next = next(last.moment());
     if (next == null) {
@@ -49,7 +55,10 @@ record TimeChoice(BackupDirectory directory, List<BackupFiles> backups, long unt
     }
   }
 
-  /** The next piece, or else the next backup. */
+  /**
+   * Returns the restore point of the backup's next increment. If there is no further increment,
+   * returns that of the store's first full backup after {@code untilMs}, or null.
+   */
   private @Nullable Moment next(Moment moment) throws IOException {
     Pieces pieces = new Pieces(directory, moment.backup());
     return moment.piece() < pieces.last()
@@ -79,7 +88,11 @@ record TimeChoice(BackupDirectory directory, List<BackupFiles> backups, long unt
     return hasChanges && BackupHistory.notContainedIn(later, List.of(moment)).isEmpty();
   }
 
-  /** When a store had gone back and ran again: the time of its first row that the other lacks. */
+  /**
+   * Returns the time at which the history of {@code later} branched off, for example after a
+   * rollback. This is the time of its first order or journal record that {@code other} lacks, or
+   * {@link Long#MAX_VALUE} if there is none.
+   */
   private static long partingMs(BackupFiles later, BackupFiles other) throws IOException {
     try (KeptRows common = KeptRows.of(other);
         OrderFileReader orders = later.orders();
@@ -88,7 +101,7 @@ record TimeChoice(BackupDirectory directory, List<BackupFiles> backups, long unt
       while (order != null && common.hasOrder(order.number(), order.hash())) {
         order = orders.next();
       }
-      // The records of a restore have no time of their own.
+      // Skip the records that a restore has added, because they have no time of their own.
       JournalRecord record = records.next();
       while (record != null
           && (record.entry().fromRestore() || common.hasRecord(record.number(), record.hash()))) {
@@ -102,7 +115,10 @@ record TimeChoice(BackupDirectory directory, List<BackupFiles> backups, long unt
     }
   }
 
-  /** The last backup up to the time that a later one continues. */
+  /**
+   * Returns the last full backup that is not after {@code untilMs}, and whose data are all
+   * contained in {@code later}. Fails if there is none.
+   */
   private BackupFiles ancestor(BackupFiles later) throws IOException {
     for (BackupFiles backup : backups.reversed()) {
       if (Moment.of(backup).state().timeMs() <= untilMs && continues(later, Moment.of(backup))) {

@@ -17,15 +17,20 @@ import toystore.internal.stored.token.TokenChange;
 import toystore.internal.stored.token.TokenTable;
 
 /**
- * Finds the secrets that a restore must not bring back. The hash of a secret is unique, so the
- * backups of other stores and histories can neither end a valid token nor add one.
+ * Finds the secrets of access tokens that were revoked or replaced in any backup, so that a restore
+ * does not make them valid again. Each change is matched by the hash of the secret that it ended,
+ * and that hash is unique. So the backups of other stores and histories can neither revoke an
+ * unrelated token nor add one.
  */
 final class TokenHistory {
   private final Map<String, TokenChange> ended = new HashMap<>();
   private TokenTable kept = TokenTable.NONE;
   private TokenTable table = TokenTable.NONE;
 
-  /** Takes the next record of the restored journal, which comes before all other histories. */
+  /**
+   * Reads the next journal record of the restored backup. Pass all these records before those of
+   * any other history.
+   */
   void keep(JournalRecord record) {
     add(record);
     kept = table;
@@ -39,7 +44,8 @@ final class TokenHistory {
     if (record.entry() instanceof TokensChanged(var change)) {
       for (StoredToken token : table.tokens()) {
         if (token.name().equals(change.ended()) && token.untilMs() == null) {
-          // If two histories have given a secret different ends, neither successor is trusted.
+          // If two histories have ended the same secret in different ways, revoke the token, and
+          // trust neither of the replacement secrets.
           ended.merge(
               token.hash(),
               new TokenChange(change.id(), token.name(), 0, change.added()),
@@ -50,7 +56,10 @@ final class TokenHistory {
     }
   }
 
-  /** The names that have a valid secret at the restored moment, and will have none. */
+  /**
+   * Returns the names of the tokens that are valid in the restored backup, but will have no valid
+   * secret after the later changes are applied.
+   */
   List<String> revoked() {
     TokenTable left = kept;
     for (int round = 0; round < ended.size(); round++) {
@@ -61,7 +70,10 @@ final class TokenHistory {
     return kept.tokens().stream().map(StoredToken::name).filter(not(left::has)).toList();
   }
 
-  /** Leaves the ended secrets for the order leader of the restored store. */
+  /**
+   * Writes the revoked and replaced secrets to a file in the data directory, from which the order
+   * leader of the restored store applies these changes.
+   */
   void save(Path data) throws IOException {
     if (!ended.isEmpty()) {
       DurableFiles.replace(data.resolve(EndedTokens.FILE), Json.toJson(new EndedTokens(ended)));

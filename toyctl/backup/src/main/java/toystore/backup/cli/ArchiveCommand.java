@@ -23,7 +23,7 @@ import toystore.toyctl.cluster.ExitCode;
     synopsisSubcommandLabel = "(create | check)",
     subcommands = {ArchiveCommand.CreateCommand.class, ArchiveCommand.CheckCommand.class})
 public final class ArchiveCommand {
-  /** Selects the directory that contains the archive. */
+  /** The option {@code --archive}, which selects the directory of the archive. */
   static final class Directory {
     @Option(
         names = "--archive",

@@ -7,7 +7,10 @@ import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.extension.AddOn;
 import toystore.toyctl.cli.usage.ListedCommand;
 
-/** The commands that save and rescue data, and the comparison with the backups after a start. */
+/**
+ * Adds the commands {@code backup}, {@code archive} and {@code heal} to toyctl. It also hooks into
+ * {@code toyctl up}, to check whether the backups have sales that the started store lacks.
+ */
 public final class BackupAddOn implements AddOn {
   @Override
   public List<ListedCommand> commands() {

@@ -45,8 +45,8 @@ public final class BackupCommand {
   /**
    * The JSON output for one backup.
    *
-   * @param newest the name of its newest moment
-   * @param until the time of that moment
+   * @param newest the name of the backup's newest restore point
+   * @param until the time of that restore point
    */
   record Backup(
       String name,
@@ -114,7 +114,11 @@ public final class BackupCommand {
             "Use the stopped replicas of this host instead of a running store. They are copied to the directory of the backups meanwhile, and stay unchanged.")
     private boolean stopped;
 
-    /** Notes nothing, because a stopped host can be far behind the store. */
+    /**
+     * Creates a backup from copies of this host's stopped replicas. It is not recorded as a
+     * successful backup for {@code status} and the alerts, because a stopped host can be far behind
+     * the store.
+     */
     private BackupFiles ofStopped(BackupDirectory place, StoreConfig config)
         throws IOException, InterruptedException {
       notes(context).requireMounted(place.target().address());
@@ -245,7 +249,9 @@ public final class BackupCommand {
     }
 
     private int check(BackupDirectory place) throws IOException, InterruptedException {
-      // A mistyped directory, or a look at an old backup, must neither raise nor end an alert.
+      // Record the result for status and the alerts only if this checks the newest restore point in
+      // a target that this host uses. A mistyped directory, or the check of an old backup, must
+      // neither raise nor clear an alert.
       if (which.isNewest() && notes(context).uses(place.target().address())) {
         BackupNotes notes = BackupNotes.ofCheck(context.dataDirectory(), output::warn);
         notes.succeeded(

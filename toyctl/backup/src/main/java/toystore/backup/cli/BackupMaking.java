@@ -20,7 +20,10 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
 
-/** The options and the steps of the commands that make new backups. */
+/**
+ * The options and the steps that {@code backup create} and {@code backup follow} share for making a
+ * full backup.
+ */
 final class BackupMaking {
   @Mixin private final ArchiveCommand.Directory archive = new ArchiveCommand.Directory();
 
@@ -67,7 +70,10 @@ final class BackupMaking {
         context.output()::progress);
   }
 
-  /** Makes a backup, and tells {@code status} and the alerts how that went. */
+  /**
+   * Runs work that makes a backup, and records its success or failure for {@code toyctl status} and
+   * the alerts.
+   */
   static BackupFiles noted(
       CommandContext context, BackupDirectory place, BackupNotes.Work<BackupFiles> work)
       throws IOException, InterruptedException {
@@ -86,7 +92,10 @@ final class BackupMaking {
     return files;
   }
 
-  /** Copies a running store, which can be the copy of another one; see {@link BackupCreator}. */
+  /**
+   * Creates a full backup of the running store {@code source}. That store can be a temporary copy
+   * of the stopped store {@code original}; see {@link BackupCreator#create}.
+   */
   BackupFiles create(
       CommandContext context,
       BackupDirectory place,
@@ -109,7 +118,10 @@ final class BackupMaking {
         () -> creator.create(place, archive.open(context), original, committedIndex));
   }
 
-  /** Deletes expired backups first if the disk is too full for a new one. */
+  /**
+   * Runs work that makes a backup. If it fails because the disk is full, deletes the expired
+   * backups and tries again.
+   */
   BackupFiles withRoom(
       CommandContext context,
       BackupDirectory place,
@@ -135,7 +147,10 @@ final class BackupMaking {
     }
   }
 
-  /** Deletes expired backups on a disk, and returns whether there were any. */
+  /**
+   * Deletes the expired backups, and returns whether it deleted any. Does nothing if the target is
+   * a bucket.
+   */
   boolean makeRoom(CommandContext context, BackupDirectory place, StoreConfig store)
       throws IOException, InterruptedException {
     BackupRetention retention = retention(context, place);

@@ -14,7 +14,7 @@ import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
 
-/** The options that say where the backups are. */
+/** The options that select the target: the directory or bucket that contains the backups. */
 public final class BackupPlace {
   @Option(
       names = "--dir",
@@ -45,7 +45,7 @@ public final class BackupPlace {
 
   private final RefusedLogins refused = new RefusedLogins();
 
-  /** Works with the backups. */
+  /** The work that a command does with the opened target. */
   @FunctionalInterface
   public interface Work<T> {
     T run(BackupDirectory directory) throws IOException, InterruptedException;
@@ -55,7 +55,7 @@ public final class BackupPlace {
     return place != null;
   }
 
-  /** Uses this place unless the user has named one. */
+  /** Selects this target, unless the user has given one with {@code --dir}. */
   public void defaultTo(@Nullable String usual) {
     place = place == null ? usual : place;
   }
@@ -64,12 +64,12 @@ public final class BackupPlace {
     return temporary;
   }
 
-  /** Whether the proxy of the bucket has refused a login of this command. */
+  /** Returns whether the HTTP proxy for the bucket has refused a login of this command. */
   boolean wasLoginRefused() {
     return refused.exist();
   }
 
-  /** Opens the place, which the caller closes. */
+  /** Opens the target. The caller must close it. */
   public BackupDirectory open(CommandContext context, Consumer<String> warnings)
       throws IOException {
     Path data = context.dataDirectory().toAbsolutePath().normalize();
@@ -77,7 +77,10 @@ public final class BackupPlace {
         requireNonNullElse(place, data + "-backups"), credentials, refused, temporary, warnings);
   }
 
-  /** Runs work, whose failure names the user's place and no temporary file. */
+  /**
+   * Opens the target, runs the work, and closes the target. If the work fails, temporary paths in
+   * the error message are replaced with the address of the target.
+   */
   public <T> T use(CommandContext context, Work<T> work) throws IOException, InterruptedException {
     try (BackupDirectory directory = open(context, context.output()::warnOnce)) {
       try {

@@ -47,7 +47,9 @@ public final class CompareCommand extends ToyctlCommand {
       var _ = accept && resumeSales();
       return code;
     } catch (IOException | ToyctlException e) {
-      // A bucket that was deleted, or whose key was revoked, looks like one that is out of reach.
+      // Keep the warning about the lost sales, and tell the user how to remove it. The command
+      // cannot tell a bucket that is only unreachable from one that was deleted, or whose
+      // credentials were revoked.
       if (accept && noted != null) {
         output.warn(
             "the warning stays; if you have given up the place of its backups, delete "
@@ -65,7 +67,10 @@ public final class CompareCommand extends ToyctlCommand {
     }
   }
 
-  /** Any host can end a stop, also without the backups that have caused it. */
+  /**
+   * Resumes the store's sales if they were stopped because of a loss, and returns whether they were
+   * stopped. This works from any host, and does not need the backups that proved the loss.
+   */
   private boolean resumeSales() throws IOException, InterruptedException {
     SalesStop stop = LossWatch.salesStop(context);
     boolean stopped = stop.state().stopped();

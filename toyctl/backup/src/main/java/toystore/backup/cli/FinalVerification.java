@@ -5,11 +5,14 @@ import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.verify.Verifier;
 import toystore.toyctl.cluster.verify.VerifyReport;
 
-/** The verification with which a rescue ends. */
+/** Verifies the store as the last step of a recovery or a heal. */
 public final class FinalVerification {
   private FinalVerification() {}
 
-  /** Verifies the running store, prints the findings, and returns the exit code of verify. */
+  /**
+   * Verifies the running store, prints the findings, and returns the exit code that {@code toyctl
+   * verify} would return.
+   */
   public static int run(CommandContext context, StoreConfig config) throws InterruptedException {
     Verifier verifier = new Verifier(config, context.clients().nodes(config), context.timeout());
     context.output().describeProgress(verifier::progress);

@@ -30,7 +30,10 @@ import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
-/** {@code toyctl backup follow} */
+/**
+ * {@code toyctl backup follow}, which runs the continuous backup. {@link BackupUpdater} does the
+ * copying.
+ */
 @Command(
     name = "follow",
     description = {
@@ -44,7 +47,10 @@ public final class FollowCommand extends ToyctlCommand implements BackupUpdater.
   private static final Duration LONGEST = Duration.ofDays(1);
   private static final Duration RETRY = Duration.ofSeconds(1);
 
-  /** A warning is repeated after this time, and a full disk is tidied. */
+  /**
+   * The minimum time before the same warning is printed again, and between two attempts to free a
+   * full disk by deleting expired backups.
+   */
   private static final Duration REMINDER = Duration.ofMinutes(10);
 
   private final Map<String, Deadline> warned = new ConcurrentHashMap<>();
@@ -66,9 +72,11 @@ public final class FollowCommand extends ToyctlCommand implements BackupUpdater.
     if (every.compareTo(SHORTEST) < 0 || every.compareTo(LONGEST) > 0) {
       throw usage("--every", "must be from 10ms to 1d");
     }
-    // What is wrong from the start is a mistake, and no outage to sit out.
+    // Fail at once if the settings cannot be loaded. An error at the start is a mistake of the
+    // user, not an outage that retrying would outlast.
     var _ = connect();
-    // After a boot, the store starts at the same time as this command.
+    // After a boot, the store starts at the same time as this command. Make it delay its first
+    // sales until it has been compared with the backups.
     expectComparison();
     try (HeapGrowthLimit _ = HeapGrowthLimit.startForClient();
         BackupUpdater updater =
@@ -93,9 +101,10 @@ public final class FollowCommand extends ToyctlCommand implements BackupUpdater.
         Thread.sleep(known.failure() == null ? next.left() : RETRY);
       }
     } catch (InterruptedException _) {
-      // This is how the command ends.
+      // An interrupt is the normal way to stop this command.
     }
-    // Whoever stops the updater after the last sale expects that sale in the copy.
+    // Clear the interrupt, and copy once more. An operator who stops the continuous backup after
+    // the last sale expects that sale to be in the backup.
     var _ = Thread.interrupted();
     context.interruption().endWith(ExitCode.FAILED);
     watchNodes(updater);
@@ -113,7 +122,11 @@ public final class FollowCommand extends ToyctlCommand implements BackupUpdater.
     context.interruption().endWith(null);
   }
 
-  /** Without this, a restore would bring back a host that was replaced beside the updater. */
+  /**
+   * Tells the updater if the store's list of nodes has changed, so that it saves the new settings.
+   * Otherwise a restore would bring back a host that was replaced while the continuous backup was
+   * running.
+   */
   private void watchNodes(BackupUpdater updater) {
     try {
       RecordedSettings recorded = RecordedSettings.read(context.dataDirectory());
@@ -124,7 +137,8 @@ public final class FollowCommand extends ToyctlCommand implements BackupUpdater.
         nodes = recorded.nodes();
       }
     } catch (IOException | ConfigException _) {
-      // A store with a damaged data directory needs its copy most.
+      // Keep copying even if the list of nodes cannot be read. A store with a damaged data
+      // directory needs its backup most.
     }
   }
 
@@ -133,8 +147,8 @@ public final class FollowCommand extends ToyctlCommand implements BackupUpdater.
     try {
       place.requireWritable();
     } catch (ToyctlException e) {
-      // If the follower ended, its service would start it again, and the password would be sent
-      // every few seconds.
+      // Keep running if the proxy has refused the login. If this process exited, systemd would
+      // restart it, and the refused password would be sent again every few seconds.
       if (!directory.wasLoginRefused()) {
         throw e;
       }
@@ -178,7 +192,8 @@ public final class FollowCommand extends ToyctlCommand implements BackupUpdater.
         var _ = making.makeRoom(context, place, context.settings().load());
       }
     } catch (IOException | RuntimeException _) {
-      // The failure of the round has been reported, and the next one tries again.
+      // Ignored. The caller has already reported that the round failed, and the next round tries
+      // again.
     }
   }
 

@@ -24,9 +24,15 @@ import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.verify.StockReader;
 
-/** The options with which the heal of a group's only replica finds its backup. */
+/**
+ * The options of {@code toyctl heal} that select a backup. A heal uses a backup only if the damaged
+ * replica is the only member of its group.
+ */
 final class HealBackup {
-  /** Heals with the files of a backup, or without any, and returns the exit code. */
+  /**
+   * Runs the heal and returns its exit code. The argument is the backup to use, or null to heal
+   * without a backup.
+   */
   interface Heal {
     int with(@Nullable BackupFiles backup) throws IOException, InterruptedException;
   }
@@ -72,8 +78,13 @@ final class HealBackup {
   }
 
   /**
-   * Null if the usual place has no backup or cannot be read. A doubtful choice ends a heal that
-   * could take rows from the backup.
+   * Returns the backup for the heal. Returns null, with a warning, if the user has named no backup
+   * and the default target is empty or unreadable.
+   *
+   * @param named whether the user has named a target or a backup, in which case every failure is an
+   *     error
+   * @param givesRows whether the heal may take orders and journal records from the backup. If so,
+   *     it is also an error if it is unclear which backup is the right one
    */
   private @Nullable BackupFiles find(
       CommandContext context, BackupDirectory place, boolean named, boolean givesRows)
@@ -98,14 +109,19 @@ final class HealBackup {
     }
   }
 
-  /** Products have no running hash, so only a restore takes them from a backup. */
+  /**
+   * Warns if the backup has changes of products that the healed catalog lacks. A heal cannot take
+   * them from the backup, because products have no hash chain that shows whether they fit. Only a
+   * restore of the catalog brings them back.
+   */
   static void compareCatalog(CommandContext context, StoreConfig config, BackupFiles backup)
       throws IOException, InterruptedException {
     long saved = backup.manifest().changes().count();
     if (saved == 0) {
       return;
     }
-    // Changes are numbered from 0, so this asks for the backup's last one.
+    // Changes are numbered from 0, so this asks the catalog for the last change that the backup
+    // has.
     Encoded<?> last =
         new StockReader(config, context.clients().nodes(config))
             .ask(
@@ -118,7 +134,8 @@ final class HealBackup {
           .output()
           .warn(
               "the backup has changes of products that the catalog has lost. Restore the catalog alone, which keeps all orders");
-      // An updater soon saves the healed catalog, so the newest moment would lack the changes too.
+      // Name this backup in the suggested command. A continuous backup will soon save the healed
+      // catalog, and the newest restore point will then lack these changes too.
       context
           .output()
           .hint(

@@ -188,7 +188,8 @@ public final class HealCommand extends ToyctlCommand {
     }
     LastHost host = new LastHost(config, data);
     RunFiles runs = new RunFiles(data);
-    // Without this replica the nodes finish no sale, and a kill loses nothing.
+    // Kill all nodes of this host. That loses nothing, because they cannot complete a sale without
+    // the damaged replica.
     cluster.stop(runs.nodes(), true, wait.deadline()).requireGone(true);
     LastHost.Result result;
     try (Closeable _ = runs.lock(wait.deadline())) {

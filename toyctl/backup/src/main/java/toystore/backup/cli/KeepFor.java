@@ -6,15 +6,20 @@ import picocli.CommandLine.ITypeConverter;
 import toystore.toyctl.cli.context.DurationConverter;
 
 /**
- * The age at which backups are deleted. Where other durations have minutes, people mean months
- * here, and zero can mean for ever. A deletion cannot be undone, so a doubtful age deletes only
- * what both meanings would.
+ * The value of the option {@code --keep-for}: the age at which backups are deleted.
  *
- * @param age zero deletes nothing
- * @param doubt tells the user of this, or is null
+ * <p>Two kinds of value are ambiguous. In other durations, "6m" means six minutes, but here users
+ * may mean six months. And zero can mean "keep nothing" or "keep for ever". A deletion cannot be
+ * undone, so an ambiguous value gets the meaning that deletes less.
+ *
+ * @param age the age at which a backup is deleted, or zero to delete nothing
+ * @param doubt a warning that tells the user how an ambiguous value was understood, or null
  */
 record KeepFor(Duration age, @Nullable String doubt) {
-  /** Nobody counts more than ten years in months. */
+  /**
+   * The largest number with the unit "m" that is read as months. Nobody gives more than ten years
+   * in months, so a larger number means minutes.
+   */
   private static final int MOST_MONTHS = 120;
 
   static final class Converter implements ITypeConverter<KeepFor> {

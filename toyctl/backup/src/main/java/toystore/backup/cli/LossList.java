@@ -17,11 +17,17 @@ import toystore.toyctl.cli.context.Plural;
 import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.nodes.WaitReason;
 
-/** Shows an operator the sales that a store loses or has lost. */
+/**
+ * Formats and saves, for the operator, the list of sales that a store has lost or that a restore
+ * drops.
+ */
 public record LossList(CommandContext context, DroppedSales sales) {
   private static final int SHOWN = 20;
 
-  /** Such as "3 sales for 90.00 and 0 refunds for 0.00". The sums are money that has moved. */
+  /**
+   * Returns a summary such as "3 sales for 90.00 and 0 refunds for 0.00". The sums include only
+   * money that has really changed hands.
+   */
   public String summary() {
     List<String> parts = new ArrayList<>();
     if (has(MoneyRows.HANDED_IN)) {
@@ -68,7 +74,10 @@ public record LossList(CommandContext context, DroppedSales sales) {
     return of(kind).map(MoneyRows.Row::buyerPaid).reduce(BigDecimal.valueOf(0, 2), BigDecimal::add);
   }
 
-  /** Writes the whole list, and returns the end of a sentence that names the file. */
+  /**
+   * Writes the whole list to a CSV file. Returns a clause for the end of a message, "; FILE lists
+   * them all", or an empty string if no file was written.
+   */
   public String save(Path file) {
     return !sales.rows().isEmpty()
             && BackupNotes.ofCreate(context.dataDirectory(), context.output()::warn)
@@ -78,7 +87,10 @@ public record LossList(CommandContext context, DroppedSales sales) {
         : "";
   }
 
-  /** What the operator must know beside the list. */
+  /**
+   * Returns the warnings that go with the list: about lost payouts, about lost call-offs, and about
+   * why the list may be incomplete.
+   */
   public List<String> warnings() {
     List<String> warnings = new ArrayList<>();
     if (has(MoneyRows.PAYOUT)) {
@@ -95,7 +107,7 @@ public record LossList(CommandContext context, DroppedSales sales) {
     return warnings;
   }
 
-  /** The first rows. */
+  /** Returns the first {@link #SHOWN} lines of the list as a table. */
   public String table() {
     return table(SHOWN);
   }
@@ -128,7 +140,7 @@ public record LossList(CommandContext context, DroppedSales sales) {
     return table.render();
   }
 
-  /** The moment after which the backups know nothing. */
+  /** Returns the latest of these restore points. The list cannot contain sales after its time. */
   public static Moment last(List<Moment> ends) {
     return Collections.max(ends, Comparator.comparingLong(end -> end.state().timeMs()));
   }

@@ -31,27 +31,45 @@ import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ToyctlException;
 
 /**
- * Looks whether the store has gone back in time, stops its sales if so, and tells {@code status}
- * and the alerts.
+ * Detects a rollback by comparing a running store with its backups. If the backups have sales that
+ * the store lacks, it saves a warning for {@code toyctl status} and the alerts. If they prove the
+ * loss, it also stops the store's sales.
  *
- * @param marks whether to mark in the backups what the store's restore has listed. Only who makes
- *     backups does, because the trial of a restore must leave them unchanged
+ * <p>A restore drops later sales on purpose, and lists them for the operator. Such a loss is
+ * <i>known</i>, and causes no warning.
+ *
+ * @param marks whether to write marker files into the backups whose loss is known. Only the
+ *     commands that create backups do so, because a trial restore into another data directory must
+ *     leave the backups unchanged
  */
 public record LossWatch(CommandContext context, BackupDirectory place, boolean marks) {
-  /** The disk of the backups may hang. */
+  /**
+   * How long the start of a store waits for the backups to be listed. The wait is short, because
+   * their disk may hang.
+   */
   private static final Duration FOR_DISK = Duration.ofSeconds(10);
 
-  /** A disk that answers gets time for large backups. */
+  /**
+   * How much longer the start waits for the comparison once the backups were listed. Large backups
+   * take long to read.
+   */
   private static final Duration FOR_ROWS = Duration.ofMinutes(5);
 
   /**
-   * Moments that the store does not continue, and what it lacks of them.
+   * The result of a comparison.
    *
-   * @param confirmed see {@link LossProof#confirmed}
+   * @param ends the restore points that have data which the store lacks
+   * @param confirmed those of {@code ends} whose missing data is known to have been committed; see
+   *     {@link LossProof#confirmed}
+   * @param list the sales that the store lacks
    */
   public record Found(List<Moment> ends, List<Moment> confirmed, LossList list, LossProof proof) {}
 
-  /** The directory of the last backups, or null. A bucket would need its key. */
+  /**
+   * Returns the directory of this host's last backup, or else the default directory if that exists.
+   * Returns null if there is neither, and also if the last backup is in a bucket, because a start
+   * has no credentials for it.
+   */
   private static @Nullable String lastFolder(CommandContext context) {
     String last = BackupState.read(context.dataDirectory()).create().place();
     String usual = context.dataDirectory().toAbsolutePath().normalize() + "-backups";
@@ -61,14 +79,20 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
     return BackupTarget.isBucket(last) ? null : last;
   }
 
-  /** Makes the first sales wait for {@link #afterStart}. */
+  /**
+   * Makes the store that is about to start delay its first sales until {@link #afterStart} has
+   * compared it with the backups.
+   */
   static void beforeStart(CommandContext context) {
     if (lastFolder(context) != null) {
       BackupCommand.notes(context).expectComparison();
     }
   }
 
-  /** Ends that wait. Without a folder, sales wait only for a follower. */
+  /**
+   * Ends the delay of sales that {@link #beforeStart} began. If there is no directory of backups,
+   * that method began no delay. Any delay then belongs to a continuous backup, and is left alone.
+   */
   static void endStart(CommandContext context) {
     if (lastFolder(context) != null) {
       BackupCommand.notes(context).compared();
@@ -88,7 +112,8 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
                   answered.set(!place.all().isEmpty());
                   var _ = new LossWatch(context, place, false).warn(context.output()::warn);
                 } catch (IOException | InterruptedException _) {
-                  // Nothing is left to close, or the command has said that it gave up.
+                  // Nothing to clean up: the directory is closed already. If this thread was
+                  // interrupted, the code below warns that the comparison was given up.
                 }
               }
             });
@@ -101,7 +126,11 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
     }
   }
 
-  /** Warns of a loss, or of a failure. Returns whether all is well. */
+  /**
+   * Compares the store with the backups, and stops its sales if they prove a loss. Warns if sales
+   * are missing, or if the comparison fails. Returns true if the comparison succeeded and found no
+   * loss.
+   */
   public boolean warn(Consumer<String> warnings) throws InterruptedException {
     try {
       LossNote noted = noted();
@@ -129,7 +158,10 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
     }
   }
 
-  /** Stops sales if the backups prove the loss. Returns false if that must be tried again. */
+  /**
+   * Stops the store's sales if the backups prove the loss. Returns false if this step failed and
+   * must be retried.
+   */
   boolean stopIfProven(Found found) throws InterruptedException {
     try {
       if (found.list().sales().concernsMoney()) {
@@ -155,7 +187,11 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
     return new SalesStop(config, context.clients().nodes(config), context.timeout());
   }
 
-  /** The moments that the store does not continue, apart from those that its restore has listed. */
+  /**
+   * Returns the last restore point of each backup that has data which the store lacks. Leaves out
+   * the restore points whose loss is known, because the store's own restore listed it or an
+   * operator accepted it.
+   */
   public List<Moment> ends() throws IOException, InterruptedException {
     StoreConfig config = context.settings().load();
     List<Moment> ends =
@@ -170,7 +206,11 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
     return ends;
   }
 
-  /** Moments with nothing but listed rows and the store's own bookkeeping count as known. */
+  /**
+   * Lists the sales of these restore points that the store lacks. The result is empty if the store
+   * lacks only sales that were already listed for the operator, and internal journal records. The
+   * loss of these restore points then counts as known.
+   */
   public Found list(List<Moment> ends) throws IOException, InterruptedException {
     Set<String> known = ends.isEmpty() ? Set.of() : notes().knownRows();
     DroppedSales news = sales(ends, known);
@@ -179,7 +219,8 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
       mark(ends);
       return new Found(List.of(), List.of(), new LossList(context, news), proof);
     }
-    // The choice between the store and the backup needs the whole difference.
+    // Include the sales that were listed before. To choose between the store and the backup, the
+    // operator needs to see the whole difference.
     DroppedSales all = known.isEmpty() ? news : sales(ends, Set.of());
     return new Found(ends, proof.confirmed(ends), new LossList(context, all), proof);
   }
@@ -203,7 +244,10 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
     return BackupNotes.ofCreate(context.dataDirectory(), context.output()::warn);
   }
 
-  /** The note of another place is none of this one's business. */
+  /**
+   * Returns the saved warning about lost sales. Returns null if there is none, or if it concerns
+   * the backups of another target.
+   */
   @Nullable LossNote noted() {
     LossNote note = LossNote.read(context.dataDirectory());
     return note != null && List.of("", place.target().address()).contains(note.place())
@@ -211,7 +255,11 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
         : null;
   }
 
-  /** Ends the stop on all hosts, and the warning here and for the same sales in other places. */
+  /**
+   * Accepts the loss. The store resumes its sales on all hosts, and this host's warning ends. The
+   * lost sales are recorded as known, so backups in other targets cause no warning about the same
+   * sales.
+   */
   public void accept(Found found) throws IOException, InterruptedException {
     if (!found.confirmed().isEmpty()) {
       long firstOrder = found.list().sales().firstReused(found.confirmed());
@@ -232,11 +280,17 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
     }
   }
 
-  /** Saves the list and the note. Returns null if nothing is lost. */
+  /**
+   * Saves the list of lost sales and the warning about them, and returns the warning. Returns null
+   * if nothing is lost.
+   *
+   * @param weighed whether it has been decided if this loss stops the sales
+   */
   public @Nullable LossNote note(Found found, boolean weighed) throws IOException {
     if (found.ends().isEmpty()) {
       LossNote noted = noted();
-      // Backups that are out of sight end no warning, because their disk may only be unmounted.
+      // Keep an earlier warning if its backups have disappeared, because their disk may only be
+      // unmounted.
       if (noted != null && !hasBackupsOf(noted)) {
         return noted;
       }
@@ -249,7 +303,10 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
     return note;
   }
 
-  /** Saves the list, and says what is lost and how to go on. */
+  /**
+   * Saves the list of lost sales. Returns the text of the warning, which says what is lost and what
+   * the operator can do.
+   */
   private String warning(Found found) {
     Moment last = LossList.last(found.confirmed().isEmpty() ? found.ends() : found.confirmed());
     Path file =
@@ -289,7 +346,8 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
   }
 
   /**
-   * The backup of the present store comes first, because the restore lists what it drops from that.
+   * Returns the instructions for returning the store to a restore point. They begin with a backup
+   * of the present store. The restore needs that backup to list the sales that it drops.
    */
   private String wayBack(Moment moment) {
     StoreConfig config = context.settings().load();
@@ -303,7 +361,10 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
             + "'. With systemd, stop and start the service in place of down and up";
   }
 
-  /** The options that name the place in a command within single quotes. */
+  /**
+   * Returns the options that select this target, for a suggested command that a message prints
+   * within single quotes.
+   */
   public String placeOptions() {
     String address = place.target().address();
     return "--dir "

@@ -20,7 +20,7 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.ToyctlException;
 
-/** The arguments that select a moment of the backups. */
+/** The arguments that select a restore point: its name, and the option {@code --at}. */
 final class MomentOption {
   @Parameters(
       arity = "0..1",
@@ -41,7 +41,10 @@ final class MomentOption {
 
   private long untilMs = Long.MAX_VALUE;
 
-  /** Refuses a wrong time before the backups are read. Only they know the zone. */
+  /**
+   * Rejects a malformed time before the backups are read. The text is parsed only later, because
+   * the store's time zone may have to be read from a backup.
+   */
   static final class TimeForm implements CommandLine.ITypeConverter<String> {
     @Override
     public String convert(String text) {
@@ -57,7 +60,10 @@ final class MomentOption {
     return name == null && at == null;
   }
 
-  /** The last millisecond that the user wants to keep, once the moment is chosen with a time. */
+  /**
+   * Returns the last millisecond whose changes the user wants to keep, or an empty value without
+   * {@code --at}. Call {@link #choose} first.
+   */
   OptionalLong untilMs() {
     return at == null ? OptionalLong.empty() : OptionalLong.of(untilMs);
   }
@@ -85,7 +91,8 @@ final class MomentOption {
       throw refusal(TextTable.printable(ErrorText.reason(e)));
     }
     String meant = TimeText.format(time.ms(), zone);
-    // Such a time is more likely in the wrong zone than a wish for the newest moment.
+    // Reject a time in the future. The user has more likely used the wrong time zone than asked for
+    // the newest restore point.
     if (time.ms() > System.currentTimeMillis()) {
       throw refusal(meant + " is in the future; leave the option out for the newest moment");
     }
@@ -103,7 +110,8 @@ final class MomentOption {
                   + zone
                   + "; add an offset if you mean another time");
     }
-    // Pages and lists cut the fraction off, so what they show with this second lies within it.
+    // A time in whole seconds includes all of that second. Web pages and lists truncate times to
+    // seconds, so an order that they show at 10:00:05 can be as late as 10:00:05.999.
     return time.ms() + (text.matches("[^:]*:[0-9]{2}:[0-9]{2}([^.].*)?") ? 999 : 0);
   }
 

@@ -65,7 +65,10 @@ public final class RestoreCommand extends ToyctlCommand {
 
   @Mixin private final BackupPlace directory = new BackupPlace();
 
-  /** The JSON output. A restore of the catalog closes no checkouts and changes no tokens. */
+  /**
+   * The JSON output. With {@code --catalog}, the lists of closed checkouts and of tokens are empty,
+   * because a restore of the catalog affects neither.
+   */
   record Restored(
       Backup backup,
       String data,
@@ -102,7 +105,8 @@ public final class RestoreCommand extends ToyctlCommand {
       long begunMs = System.currentTimeMillis();
       files = which.choose(context, place, all -> all).files();
       announce(files);
-      // The choice of the newest moment has failed already if it would drop something.
+      // Restoring the newest restore point drops no sales. If another backup had more, choose()
+      // would already have failed.
       List<Moment> ends = which.isNewest() ? List.of() : new LeftBehind(place).byRestoring(files);
       dropped = DroppedSales.byRestoring(files, place, ends);
       Path settings = BackupSettings.forRestore(files, context.configFile(), output::warn);
@@ -122,8 +126,9 @@ public final class RestoreCommand extends ToyctlCommand {
               + (lastSale == null ? "" : " after " + TimeText.format(lastSale, config.zoneId()))
               + "; compare later payments with the orders");
       tell(new LossList(context, dropped), ends, place, data, config.zoneId());
-      // With this note, a comparison stops the store for each lost sale that the restore has not
-      // listed. A restore that is killed before it has saved its list must therefore leave no note.
+      // Record the restore only after its list of dropped sales is saved. Once this note exists, a
+      // comparison with the backups stops the store's sales for any lost sale that the restore has
+      // not listed. So a restore that is killed before it has saved its list must leave no note.
       BackupCommand.notes(context).note(new BackupNotes.Restored(begunMs, files.manifest().head()));
       List<String> hosts = BackupSettings.hosts(config);
       if (hosts.size() > 1 && !ends.isEmpty() && context.configFile() == null) {
@@ -158,7 +163,9 @@ public final class RestoreCommand extends ToyctlCommand {
     return ExitCode.OK;
   }
 
-  /** Lists what the restore drops, and notes that the operator has got this list. */
+  /**
+   * Lists the sales that the restore drops, and records that the operator has received this list.
+   */
   private void tell(
       LossList list, List<Moment> ends, BackupDirectory place, Path data, ZoneId zone) {
     if (!list.sales().isEmpty()) {

@@ -16,9 +16,11 @@ import toystore.toyctl.cli.context.Plural;
 import toystore.toyctl.cluster.TextTable;
 
 /**
- * Tells the operator what a restore or a recovery has done besides keeping the orders.
+ * Tells the operator the side effects of a restore, a recovery or a heal, such as closed checkouts
+ * and lost changes.
  *
- * @param waiting the number of waiting checkouts that have expired
+ * @param closed the reserved checkouts that were closed
+ * @param waiting the number of checkouts that were waiting in a queue, and have expired
  * @param tokens the names of the tokens that the store accepts afterwards
  */
 public record RestoreReport(
@@ -28,11 +30,13 @@ public record RestoreReport(
     List<String> warnings) {
 
   /**
-   * Describes the effects on this host.
+   * Builds the report. The list of tokens also depends on this host's file of tokens.
    *
    * @param orders the number of orders that were kept
-   * @param when ends a sentence about the changes that are lost
-   * @param later what a restore has kept from the other backups, or null for any other rescue
+   * @param when a phrase for the warnings that says which changes are lost, such as "after the
+   *     backup"
+   * @param later the later changes that a restore has taken from other backups, or null for a
+   *     recovery or a heal
    */
   public static RestoreReport of(
       RestoreEffects effects,
@@ -85,7 +89,12 @@ public record RestoreReport(
     return new RestoreReport(effects.closed(), waiting, tokens, warnings);
   }
 
-  /** The front ends of this host pass on to the log what it lacks of their files of tokens. */
+  /**
+   * Returns the names of the tokens that will be valid. These are the tokens of the journal, or
+   * those of this host's file of tokens if the journal has none yet. The changes in that file which
+   * the journal lacks are applied too, because the front ends of this host will send them to the
+   * order replicas.
+   */
   private static List<String> tokens(RestoreEffects effects, StoreConfig config)
       throws IOException {
     TokenFile file =
@@ -105,7 +114,8 @@ public record RestoreReport(
   }
 
   /**
-   * Prints the warnings, and for people the closed checkouts. Programs find them in the outcome.
+   * Prints the warnings. If the output is for people, also prints a table of the closed checkouts.
+   * Programs find these checkouts in the command's structured result.
    */
   public void print(CommandOutput output) {
     warnings.forEach(output::warn);

@@ -1,4 +1,7 @@
-/** The entry of the add-on for backups, with its commands: backups, archives and {@code heal}. */
+/**
+ * The toyctl commands {@code backup}, {@code archive} and {@code heal}, and the add-on that
+ * registers them.
+ */
 @NullMarked
 package toystore.backup.cli;
 

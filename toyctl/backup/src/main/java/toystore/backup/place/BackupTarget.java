@@ -9,29 +9,41 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * A place that keeps backups. All other code reads and writes local files below {@link #root}, and
- * tells the target what it needs and what is complete. A failure of the connection is a {@link
- * toystore.toyctl.cluster.ToyctlException}, so that nobody takes it for a damaged file.
+ * The directory or bucket that stores backups. All other code reads and writes local files below
+ * {@link #root}. It asks the target to fetch a file before reading it, and to publish a backup
+ * after writing it.
+ *
+ * <p>A failed connection is reported as a {@link toystore.toyctl.cluster.ToyctlException} instead
+ * of an {@code IOException}, so that no caller mistakes it for a damaged file.
  */
 public interface BackupTarget extends AutoCloseable {
-  /** Follows the name of a backup that is being written or deleted. */
+  /**
+   * The suffix that is appended to the name of a backup while the backup is being written or
+   * deleted.
+   */
   String INCOMPLETE = ".incomplete";
 
   static boolean isIncomplete(String name) {
     return name.matches("[0-9]{8}-[0-9]{6}-[0-9]{3}" + Pattern.quote(INCOMPLETE));
   }
 
-  /** Whether a text is meant as an address, even if it is mistyped. It must create no directory. */
+  /**
+   * Returns whether the user means a bucket with this text. Mistyped addresses such as {@code
+   * s3//name} count too, so that they cause an error instead of creating a local directory.
+   */
   static boolean isBucket(String place) {
     return place.matches("(?is)s3:.*|s3//.*|[a-z0-9]+://.*");
   }
 
   Path root();
 
-  /** The absolute path, or the address of the bucket. */
+  /** Returns the absolute path of the directory, or the address of the bucket. */
   String address();
 
-  /** The names in a folder, sorted. A missing folder has none. */
+  /**
+   * Returns the sorted names of the entries in a folder, or an empty list if the folder does not
+   * exist.
+   */
   List<String> list(Path folder) throws IOException;
 
   /** Writes the content of a file. */
@@ -41,36 +53,46 @@ public interface BackupTarget extends AutoCloseable {
   }
 
   /**
-   * Adds a file to a backup, durably and in one step.
+   * Adds a file to a backup, durably and atomically.
    *
-   * @return false if the file exists, which then stays as it is
+   * @return false if the file already exists, in which case it stays unchanged
    */
   boolean add(Path backup, Path file, Content content) throws IOException, InterruptedException;
 
-  /** Fails unless files can be added without overwriting, and deleted. */
+  /**
+   * Fails unless the target allows adding a file without overwriting an existing one, and deleting
+   * files.
+   */
   void requireWritable() throws IOException;
 
-  /** Makes a file readable at its path, if it exists. */
+  /**
+   * Makes a file available at its local path, if the target has it. A bucket downloads the file.
+   */
   default void fetch(Path file) {}
 
-  /** Makes the manifests of all backups readable. */
+  /** Makes the manifests of all backups available at their local paths. */
   default void fetchManifests() throws IOException {}
 
   /**
-   * The names of the backups of which a file could not be fetched, because it is in cold storage.
+   * Returns the names of the backups with a file that could not be fetched, because it is in cold
+   * storage.
    */
   default Set<String> coldBackups() {
     return Set.of();
   }
 
   /**
-   * Takes over a backup that was completed at its path.
+   * Stores a backup that has been written completely at its local path. A bucket uploads it.
    *
-   * @param known for the name of a file, an intact one of the same content that the target has
+   * @param known a map from the name of a file to an intact file with the same content that the
+   *     target already has. The target can copy that file instead of uploading it again
    */
   default void publish(Path backup, Map<String, Path> known) throws IOException {}
 
-  /** Gives up a backup that is about to be deleted at its path. */
+  /**
+   * Removes a backup from the target, before the caller deletes its local files. A bucket deletes
+   * the backup's objects.
+   */
   default void withdraw(Path backup) {}
 
   @Override

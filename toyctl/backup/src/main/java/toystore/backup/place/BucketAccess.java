@@ -39,8 +39,9 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
 /**
- * The address and the credentials of an S3 server. The SDK's own search for them is switched off,
- * because it would read the home directory, run programs, and ask the metadata service of a cloud.
+ * The address and the credentials of an S3 server, taken from a file or from environment variables.
+ * The AWS SDK's own search for these values is switched off, because it would read the home
+ * directory, run programs, and query the metadata service of a cloud.
  */
 public final class BucketAccess {
   private static final Pattern LINE =
@@ -57,7 +58,7 @@ public final class BucketAccess {
   private final Duration silence;
 
   /**
-   * @param file has the variables in place of the environment, or is null
+   * @param file a file with the variables, which is used instead of the environment, or null
    */
   public BucketAccess(Map<String, String> environment, @Nullable Path file, RefusedLogins refused)
       throws IOException {
@@ -72,14 +73,16 @@ public final class BucketAccess {
     values = new HashMap<>(file == null ? environment : read(file, "default"));
     values.values().removeIf(String::isEmpty);
     for (String name : List.of("HTTPS_PROXY", "HTTP_PROXY", "NO_PROXY")) {
-      // A proxy belongs to the host, so its variables also count beside a file.
+      // The proxy is a property of the host, so take its variables from the environment even if a
+      // file is given, unless the file sets them.
       String own = environment.getOrDefault(name.toLowerCase(Locale.ROOT), environment.get(name));
       if (own != null && !own.isEmpty()) {
         values.putIfAbsent(name, own);
       }
     }
     if (file != null) {
-      // The service does not run in the directory in which it was installed.
+      // Resolve a relative path against the directory of the file. The systemd service runs in
+      // another working directory than the command that installed it.
       values.computeIfPresent(CA_BUNDLE, (_, name) -> file.resolveSibling(name).toString());
     }
     String shared = values.get("AWS_SHARED_CREDENTIALS_FILE");
@@ -89,7 +92,10 @@ public final class BucketAccess {
     }
   }
 
-  /** Reads lines of the form NAME=VALUE, but none in the section of another profile. */
+  /**
+   * Reads the lines of the form NAME=VALUE from a file. Skips the sections {@code [name]} of
+   * profiles other than the given one.
+   */
   private static Map<String, String> read(Path file, String profile) throws IOException {
     Map<String, String> found = new HashMap<>();
     boolean wanted = true;
@@ -105,7 +111,7 @@ public final class BucketAccess {
                 .replaceFirst("^(?!AWS_|BUCKET_|.*_PROXY$)", "AWS_"),
             line.group(3));
       } else if (wanted && !text.matches("([#;].*)?")) {
-        // The line can have a secret, so the message does not show it.
+        // The line may contain a secret, so the message does not show it.
         throw wrong(file + " has a line that is neither NAME=VALUE nor a comment");
       }
     }
@@ -125,7 +131,10 @@ public final class BucketAccess {
         : AwsSessionCredentials.create(id, secret, token);
   }
 
-  /** Whether the user promises that one updater writes, so that no write needs a condition. */
+  /**
+   * Returns whether the user has promised that only one continuous backup writes to the bucket.
+   * Uploads then need no conditional write ({@code If-None-Match}).
+   */
   boolean hasSingleWriter() {
     String value = values.getOrDefault(SINGLE_WRITER, "false");
     if (!value.matches("true|false")) {
@@ -160,7 +169,8 @@ public final class BucketAccess {
     } catch (IOException e) {
       why = FailureText.reason(e);
     } catch (GeneralSecurityException _) {
-      // The same advice helps.
+      // The file cannot be parsed. The default reason, that it has no PEM certificate, fits this
+      // case too.
     }
     throw wrong(CA_BUNDLE + " names " + bundle + ": " + why);
   }
@@ -182,7 +192,7 @@ public final class BucketAccess {
             .overrideConfiguration(all ->
                 all.defaultProfileFile(ProfileFile.aggregator().build())
                     .addExecutionInterceptor(proxy))
-            // Many servers know only the checksum MD5.
+            // Use MD5, because many S3 servers support none of the newer checksums.
             .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
             .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
             .addPlugin(LegacyMd5Plugin.create())
@@ -203,7 +213,9 @@ public final class BucketAccess {
     return url;
   }
 
-  /** Null unless the text is the address of a server. */
+  /**
+   * Parses the URL of a server. Returns null if the text is no URL with a host and a valid port.
+   */
   static @Nullable URI parse(String text) {
     try {
       URI url = new URI(text);

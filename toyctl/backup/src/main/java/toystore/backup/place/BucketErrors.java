@@ -6,7 +6,10 @@ import javax.net.ssl.SSLException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import toystore.internal.text.FailureText;
 
-/** Says why a request to a bucket has failed, in the server's own words if it has any. */
+/**
+ * Describes why a request to a bucket has failed, and quotes the server's error message if there is
+ * one.
+ */
 final class BucketErrors {
   private static final int LONGEST_REASON = 300;
 
@@ -23,7 +26,7 @@ final class BucketErrors {
   }
 
   /**
-   * @param object the address of what the request was about
+   * @param object the address of the object or folder that the request concerned
    */
   static String describe(String object, Exception e) {
     if (e instanceof S3Exception refusal) {
@@ -54,7 +57,11 @@ final class BucketErrors {
             : "; check AWS_ENDPOINT_URL and the network, and HTTPS_PROXY if this host has a proxy");
   }
 
-  /** The status alone tells little: a full account and a locked object also give 403. */
+  /**
+   * Returns advice for the user, or an empty string. The advice depends on the S3 error code,
+   * because the HTTP status alone is ambiguous: status 403 can also mean an exhausted quota or a
+   * locked object.
+   */
   private static String advice(S3Exception e, String reason) {
     return switch (code(e)) {
       case "InvalidAccessKeyId", "SignatureDoesNotMatch" -> "; check the credentials";

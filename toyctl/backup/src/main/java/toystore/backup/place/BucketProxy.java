@@ -21,10 +21,13 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
 /**
- * The proxy of a bucket, from the variables that curl reads. The SDK itself reads only HTTP_PROXY,
- * knows no domains in NO_PROXY, and sends the password through a tunnel, to the bucket.
+ * Configures the HTTP proxy for a bucket from the variables that curl reads: HTTPS_PROXY,
+ * HTTP_PROXY and NO_PROXY. The AWS SDK's own support is not enough. It reads only HTTP_PROXY, and
+ * does not understand domains in NO_PROXY. With HTTPS, it also sends the proxy's password through
+ * the tunnel, where the bucket's server receives it.
  *
- * <p>No request is sent while its login is among the {@link RefusedLogins}.
+ * <p>This class also blocks all requests while the proxy's login is among the {@link
+ * RefusedLogins}.
  */
 final class BucketProxy implements ExecutionInterceptor {
   private final Map<String, String> values;
@@ -46,7 +49,9 @@ final class BucketProxy implements ExecutionInterceptor {
   }
 
   ProxyConfiguration configuration() {
-    // The JDK reads this once, but an updater can find a password when it reads its file again.
+    // Allow password authentication for HTTPS tunnels. The JDK reads this property only once, so
+    // set it even if there is no password yet. A continuous backup may find a password later, when
+    // it reads its file of credentials again.
     System.setProperty("jdk.http.auth.tunneling.disabledSchemes", "");
     var proxy = ProxyConfiguration.builder().useEnvironmentVariablesValues(false);
     String text = values.get(name);
@@ -75,13 +80,19 @@ final class BucketProxy implements ExecutionInterceptor {
         .build();
   }
 
-  /** The pattern for an entry of NO_PROXY, which stands for a host and all names below it. */
+  /**
+   * Returns a regular expression for one entry of NO_PROXY. It matches the host and all its
+   * subdomains.
+   */
   private static String hosts(String entry) {
     String domain = entry.toLowerCase(Locale.ROOT).replaceAll("^\\*?\\.|:\\d+$", "");
     return "(.*\\.)?" + Pattern.quote(domain).replace("*", "\\E.*\\Q");
   }
 
-  /** The JDK takes the password for a tunnel only from settings of the whole process. */
+  /**
+   * Provides the proxy's password for an HTTPS tunnel. The JDK accepts this password only from the
+   * default {@link Authenticator} of the whole process.
+   */
   private final class TunnelLogin extends Authenticator {
     private final String[] login;
     private @Nullable Thread asker;
@@ -95,7 +106,9 @@ final class BucketProxy implements ExecutionInterceptor {
       if (getRequestorType() != RequestorType.PROXY) {
         return null;
       }
-      // StallGuard gives each request its own thread, which asks again only after a refusal.
+      // Detect a refused login. Without HTTPS, the password was already sent with the request, so
+      // this call means a refusal. With HTTPS, StallGuard runs each request in a thread of its own,
+      // so a second call from the same thread means that the proxy has refused the password.
       if (!encrypted || login.length < 2 || Thread.currentThread().equals(asker)) {
         refused.add(address());
       }
@@ -121,7 +134,7 @@ final class BucketProxy implements ExecutionInterceptor {
     }
   }
 
-  /** The address of the proxy, with its user and password. */
+  /** Returns the address of the proxy, including its user and password. */
   private String address() {
     return values.getOrDefault(name, "");
   }

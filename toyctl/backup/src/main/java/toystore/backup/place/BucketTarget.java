@@ -39,18 +39,22 @@ import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.ToyctlException;
 
 /**
- * A prefix in a bucket of S3, whose objects have the names of the files in a directory of backups.
- * A temporary directory holds those that a command needs.
+ * Stores backups below a prefix in an S3 bucket. The objects have the same names as the files in a
+ * directory of backups. The files that a command needs are downloaded to a temporary directory.
  *
- * <p>S3 has neither a lock nor a renaming. So each upload requires that its name is free, and an
- * object {@code NAME.incomplete} hides a backup while it is uploaded or deleted.
+ * <p>S3 has neither locks nor renaming. So each upload is conditional, and fails if the object
+ * already exists. And while a backup is being uploaded or deleted, a marker object {@code
+ * NAME.incomplete} tells readers to ignore it.
  */
 public final class BucketTarget implements BackupTarget {
   private static final Pattern ADDRESS =
       Pattern.compile(
           "s3://([a-z0-9][a-z0-9._-]{1,61}[a-z0-9])((?:/(?!\\.\\.?(?:/|$))[^/\\p{Cntrl}]+)*)/?");
 
-  /** A backup that is incomplete for this long, by the server's clock, has no writer any more. */
+  /**
+   * The age at which an incomplete backup counts as abandoned by its writer, and is deleted. The
+   * age is measured by the server's clock.
+   */
   private static final Duration ABANDONED = Duration.ofDays(1);
 
   private static final int PARALLEL_DELETES = 16;
@@ -64,7 +68,7 @@ public final class BucketTarget implements BackupTarget {
   private final S3Client s3;
 
   /**
-   * @param root an empty directory
+   * @param root an empty local directory for the downloaded files
    * @param warnings receives a sentence about each backup with files in cold storage
    */
   public BucketTarget(String address, BucketAccess access, Path root, Consumer<String> warnings) {
@@ -111,7 +115,7 @@ public final class BucketTarget implements BackupTarget {
         .toList();
   }
 
-  /** The names in a folder. Those of folders end with a slash. */
+  /** Returns the names of the entries in a folder. The names of subfolders end with a slash. */
   private List<String> entries(Path folder) {
     String start = folder.equals(root) ? prefix : key(folder) + "/";
     return ask(
@@ -128,7 +132,10 @@ public final class BucketTarget implements BackupTarget {
                 .toList());
   }
 
-  /** A file in cold storage stays missing, so that it costs no more than its own backup. */
+  /**
+   * Downloads a file, unless it is already there. A file in cold storage causes only a warning and
+   * stays missing, so that the other backups remain usable.
+   */
   @Override
   public void fetch(Path file) {
     if (Files.exists(file) || !file.normalize().startsWith(root)) {
@@ -180,7 +187,8 @@ public final class BucketTarget implements BackupTarget {
         Path backup = root.resolve(name);
         fetch(backup.resolve(BackupFiles.MANIFEST));
         if (!BackupFiles.exist(backup) && !cold.contains(name)) {
-          // This tells a backup that has lost its manifest from a folder of somebody else.
+          // The folder has no manifest. Try another file of a backup, to distinguish a backup that
+          // has lost its manifest from an unrelated folder.
           fetch(backup.resolve(ChangesFile.NAME));
         }
       }
@@ -201,7 +209,10 @@ public final class BucketTarget implements BackupTarget {
     }
   }
 
-  /** Returns false if the object exists with another content, or another process is writing it. */
+  /**
+   * Uploads an object without overwriting. Returns false if the object exists with different
+   * content, or if another process is writing it.
+   */
   private boolean upload(String key, RequestBody body) {
     return ask(
         key,
@@ -210,7 +221,9 @@ public final class BucketTarget implements BackupTarget {
           try (InputStream in = body.contentStreamProvider().newStream()) {
             md5 = Md5Utils.md5AsBase64(in);
           }
-          // Whatever the last answer says, an attempt whose answer was lost can have stored it.
+          // The SDK retries uploads, and an earlier attempt may have stored the object although its
+          // response was lost. So after a conflict or an error, check whether the stored object has
+          // this content.
           try {
             return put(key, body, md5) || md5.equals(storedMd5(key));
           } catch (SdkException e) {
@@ -256,13 +269,16 @@ public final class BucketTarget implements BackupTarget {
       if (e.statusCode() >= 500 || e.isThrottlingException()) {
         throw e;
       }
-      // If the object is not just missing, the upload gets the reason, which this answer lacks.
+      // Treat the object as missing. If the request failed for another reason, the upload that
+      // follows fails too. Its response explains the reason, which the response to a HEAD request
+      // does not.
       return false;
     }
   }
 
   /**
-   * Reads the object, because its ETag is no MD5 if the server encrypts it. Null if it is missing.
+   * Returns the MD5 of a stored object, or null if the object is missing. It downloads the object,
+   * because the ETag is not the MD5 if the server encrypts objects.
    */
   private @Nullable String storedMd5(String key) throws IOException {
     try (InputStream in = s3.getObject(one -> one.bucket(bucket).key(key))) {
@@ -272,7 +288,10 @@ public final class BucketTarget implements BackupTarget {
     }
   }
 
-  /** Creates a marker. Its random content tells it from that of another process. */
+  /**
+   * Creates a marker object, and returns false if it already exists. The content is random, so that
+   * {@link #upload} can distinguish this marker from a marker of another process.
+   */
   private boolean mark(String key) {
     return upload(key, RequestBody.fromString(UUID.randomUUID().toString()));
   }
@@ -305,7 +324,8 @@ public final class BucketTarget implements BackupTarget {
     }
     deleteAbandoned(marker);
     List<String> names = new ArrayList<>(new FolderTarget(root).list(backup));
-    // The manifest comes last, so that a copy without the marker does not pass for a whole backup.
+    // Upload the manifest last. If somebody copies the unfinished backup without its marker object,
+    // the copy then lacks the manifest, and is not mistaken for a complete backup.
     names.sort(Comparator.comparing(BackupFiles.MANIFEST::equals));
     for (String name : names) {
       Path file = backup.resolve(name);
@@ -399,7 +419,10 @@ public final class BucketTarget implements BackupTarget {
     }
   }
 
-  /** Some servers cannot delete a list. */
+  /**
+   * Deletes the objects with one request each, for servers that cannot delete several objects in
+   * one request.
+   */
   private void deleteSingly(List<String> keys) {
     var _ =
         keys.stream()

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import toystore.db.log.files.DurableFiles;
 
-/** A directory of this host, or of a share. */
+/** Stores backups in a directory, on a local disk or on a network file system. */
 public record FolderTarget(Path root) implements BackupTarget {
   @Override
   public String address() {
@@ -48,7 +48,8 @@ public record FolderTarget(Path root) implements BackupTarget {
   @Override
   public boolean add(Path backup, Path file, Content content)
       throws IOException, InterruptedException {
-    // This fails if the backup is gone, or if its disk is no longer mounted.
+    // Creating the temporary file inside the backup fails, as it should, if the backup was deleted
+    // or its disk is not mounted.
     Path draft = Files.createTempFile(backup, ".draft-", "");
     try {
       try (OutputStream out = Files.newOutputStream(draft)) {
@@ -71,7 +72,12 @@ public record FolderTarget(Path root) implements BackupTarget {
     }
   }
 
-  /** A link replaces nothing. A renaming would, so it needs a lock where there are no links. */
+  /**
+   * Gives the draft its final name, and fails if that name is taken. It uses a hard link, because
+   * creating a link never replaces an existing file. On a file system without hard links, it
+   * renames the draft under a file lock, because a rename could replace a file that another process
+   * has just added.
+   */
   private static void name(Path draft, Path file) throws IOException {
     try {
       Files.createLink(file, draft);

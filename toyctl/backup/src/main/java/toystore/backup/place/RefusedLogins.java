@@ -6,12 +6,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import toystore.internal.time.Deadline;
 
 /**
- * The logins that a proxy has recently refused. A command keeps one of these objects for all its
- * connections to a bucket, because a few attempts with a wrong password can lock the account.
- * Thread-safe.
+ * The logins that an HTTP proxy has recently refused, and that must not be tried again for a while.
+ * A few attempts with a wrong password can lock the account, so a command shares one instance among
+ * all its connections to a bucket. Thread-safe.
  */
 public final class RefusedLogins {
-  /** The password may be right after all, for example if the proxy could not check it. */
+  /**
+   * How long a refused login is not tried again. It is retried eventually because the password may
+   * be right after all, for example if the proxy was unable to check it.
+   */
   private static final Duration PAUSE = Duration.ofMinutes(30);
 
   private final Map<String, Deadline> pauses = new ConcurrentHashMap<>();
@@ -28,7 +31,7 @@ public final class RefusedLogins {
     return pause != null && !pause.passed();
   }
 
-  /** Whether a proxy has refused any login of this command. */
+  /** Returns whether a proxy has refused any login of this command. */
   public boolean exist() {
     return !pauses.isEmpty();
   }

@@ -14,9 +14,12 @@ import software.amazon.awssdk.http.HttpExecuteResponse;
 import software.amazon.awssdk.http.SdkHttpClient;
 
 /**
- * Ends a request that makes no progress, so that the SDK repeats it. The time limit of a socket
- * covers only reads, and closing a TLS socket waits for a blocked write. So each request runs in a
- * virtual thread, whose interrupt closes the connection at once.
+ * An HTTP client that aborts a request which makes no progress for the time {@code silence}, so
+ * that the AWS SDK retries it.
+ *
+ * <p>A socket timeout is not enough, because it covers only reads. Closing the socket does not help
+ * either, because closing a TLS socket waits for a blocked write. So each request runs in a virtual
+ * thread. Interrupting that thread closes the connection at once.
  */
 record StallGuard(SdkHttpClient client, Duration silence) implements SdkHttpClient {
   @Override
@@ -41,7 +44,10 @@ record StallGuard(SdkHttpClient client, Duration silence) implements SdkHttpClie
       request = client.prepareRequest(watched.build());
     }
 
-    /** The client reads on only when the connection has taken what it has read before. */
+    /**
+     * Wraps the body of a request so that each read from it counts as progress. The HTTP client
+     * reads more of the body only after the connection has accepted the previous bytes.
+     */
     private InputStream noting(InputStream body) {
       return new FilterInputStream(body) {
         @Override

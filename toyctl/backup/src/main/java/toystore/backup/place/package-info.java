@@ -1,4 +1,4 @@
-/** The places that keep backups: a directory, or a bucket of S3. */
+/** The targets that store backups: a directory, or an S3 bucket. */
 @NullMarked
 package toystore.backup.place;
 

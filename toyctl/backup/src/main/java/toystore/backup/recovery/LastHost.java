@@ -30,33 +30,46 @@ import toystore.toyctl.cluster.process.NodeLauncher;
 import toystore.toyctl.cluster.process.NodeProcess;
 
 /**
- * Turns the stopped replicas in one data directory into a store with one replica in each group
- * (docs/internals/design/node.md). The replicas do the work in processes of their own.
+ * Recovers a store from its last remaining host (docs/internals/design/node.md). It turns the
+ * stopped replicas in one data directory into a store with one replica in each group. Each replica
+ * does its part of the work in a process of its own.
  *
- * <p>It changes the files in place, so it needs no space for a copy. Each step can be repeated:
+ * <p>The recovery changes the files in place, so it needs no disk space for a copy. It has four
+ * steps, and each can be repeated after an interruption.
  *
- * <ol>
- *   <li>Both replicas check their files. A refusal up to here has moved nothing.
- *   <li>The order replica applies its whole log, because it cannot know which entries were
- *       committed. It adds the records of a restore.
- *   <li>The catalog applies its whole log. That log may end earlier or later than the order log, so
- *       the catalog keeps only what was stocked, and takes sold and reserved units from the orders.
- *   <li>Each replica begins an empty log as the only member of a new group, and {@code nodes.json}
- *       lists the other nodes as lost.
- * </ol>
+ * <p>Step 1: Both replicas check their files. If the recovery is refused at this point, no file has
+ * been moved.
  *
- * <p>A replica that was fetching rows is refused, because it can have checkouts without their
- * orders. {@code backup create --stopped} takes the same steps on copies, without the records of a
- * restore. {@code heal} takes them in a store with one replica in each group, and leaves no node
- * behind.
+ * <p>Step 2: The order replica applies its whole Raft log, because it cannot know which entries
+ * were committed. It then adds the same journal records as a restore does.
+ *
+ * <p>Step 3: The catalog applies its whole Raft log. That log may end earlier or later than the log
+ * of the orders. So the catalog keeps only its stocked quantities, and takes the sold and reserved
+ * units from the order replica.
+ *
+ * <p>Step 4: Each replica begins an empty Raft log as the only member of a new group, and {@code
+ * nodes.json} lists the other nodes as lost.
+ *
+ * <p>The recovery refuses a replica that was stopped while it was fetching missed rows from another
+ * replica, because it can have checkouts without their orders.
+ *
+ * <p>{@code backup create --stopped} runs the same steps on copies of the replicas, but adds no
+ * records of a restore. {@code heal} runs them in a store that already has only one replica in each
+ * group, and lists no node as lost.
  */
 public final class LastHost {
-  /** The time limit only ends a process that hangs. */
+  /**
+   * The time limit for one task of a replica. It is generous, because its only purpose is to end a
+   * process that hangs.
+   */
   private static final Duration TASK_TIME = Duration.ofHours(6);
 
   private static final Duration PROBE_TIME = Duration.ofSeconds(5);
 
-  /** The order replica comes first, because the catalog needs its result. */
+  /**
+   * The groups in the sequence in which they are recovered. The order replica comes first, because
+   * the catalog needs its counts of sold and reserved units.
+   */
   private static final List<Role> GROUPS = List.of(Role.ORDER, Role.CATALOG);
 
   private final StoreConfig config;
@@ -64,11 +77,11 @@ public final class LastHost {
   private final RecoveryFiles files;
   private final List<Node> replicas;
 
-  /** The results of {@link #ends}, each of which costs a process for each replica. */
+  /** A cache of the results of {@link #ends}, which has to start one process for each replica. */
   private final Map<List<Node>, Map<Node, RecoveryFiles.End>> inspected = new HashMap<>();
 
   /**
-   * @throws ToyctlException if the directory lacks a replica of one group
+   * @throws ToyctlException if the directory has no order replica, or no catalog replica
    */
   public LastHost(StoreConfig config, Path data) {
     this.config = config;
@@ -86,8 +99,8 @@ public final class LastHost {
   }
 
   /**
-   * Whether the only replicas in a directory are those that another host's recovery has left
-   * behind.
+   * Returns whether the data directory contains only replicas that no longer belong to the store,
+   * because a recovery on another host has listed them as lost.
    */
   public static boolean isLeftBehind(StoreConfig config, Path data) {
     return withFiles(config.nodes(), data).isEmpty()
@@ -112,25 +125,31 @@ public final class LastHost {
     return nodes.stream().filter(node -> node.role() == role).toList();
   }
 
-  /** The replicas that have files here. */
+  /** Returns the replicas that have files in this data directory. */
   public List<Node> replicas() {
     return replicas;
   }
 
-  /** The nodes of all other hosts. */
+  /** Returns the nodes of all other hosts. */
   public List<Node> elsewhere() {
     return config.nodes().stream()
         .filter(node -> replicas.stream().noneMatch(own -> own.host().equals(node.host())))
         .toList();
   }
 
-  /** Whether the replicas of this host can elect both leaders by themselves. */
+  /**
+   * Returns whether the replicas of this host are a majority in both groups, and so can elect both
+   * leaders by themselves.
+   */
   public boolean hasMajorities() {
     return GROUPS.stream()
         .allMatch(role -> 2 * of(role, replicas).size() > config.nodes(role).size());
   }
 
-  /** Fails if a node of another host answers, because there would then be two stores. */
+  /**
+   * Fails if a node of another host answers. A recovery would then split the store into two
+   * independent stores.
+   */
   public void requireAlone(NodeClient client) throws InterruptedException {
     List<Node> running = new ArrayList<>();
     client
@@ -154,7 +173,7 @@ public final class LastHost {
   }
 
   /**
-   * What a recovery has done.
+   * The outcome of a recovery.
    *
    * @param config the settings of the new store
    */
@@ -165,7 +184,7 @@ public final class LastHost {
       List<String> warnings) {}
 
   /**
-   * Makes the new store, or completes an interrupted call. No node may run or start meanwhile.
+   * Runs the recovery, or completes one that was interrupted. No node may run or start meanwhile.
    *
    * @param progress receives a sentence about each step
    */
@@ -175,9 +194,11 @@ public final class LastHost {
   }
 
   /**
-   * Like {@link #recover}, for a store that {@link Rescues#healsBothGroups}.
+   * Like {@link #recover}, but for a store that has only one replica in each group, both on this
+   * host; see {@link Rescues#healsBothGroups}.
    *
-   * @param backup provides the orders and records that the order replica has lost, or null
+   * @param backup a backup that provides the orders and records that the order replica has lost, or
+   *     null
    */
   public Result heal(NodeLauncher launcher, @Nullable Path backup, Consumer<String> progress)
       throws IOException, InterruptedException {
@@ -235,7 +256,9 @@ public final class LastHost {
       throws IOException, InterruptedException {
     String failure = await(launcher.launchRecovery(orders, RecoveryFiles.Task.REBUILD, backup));
     if (failure != null && failure.contains(ExitReason.OUT_OF_MEMORY)) {
-      // The next process knows whether a damaged length was the cause.
+      // A damaged length field in the old H2 file can make the process run out of memory. Try once
+      // more: the second process detects whether that was the cause, and then does without the old
+      // file.
       failure = await(launcher.launchRecovery(orders, RecoveryFiles.Task.REBUILD, backup));
     }
     if (failure != null) {
@@ -251,8 +274,8 @@ public final class LastHost {
     for (Node replica : kept) {
       String failure = run(launcher, replica, RecoveryFiles.Task.CHECK);
       if (failure != null && !failure.contains(Rescues.RESTORE)) {
-        // A process halts at a damaged page. The next one knows whether the log can replace the
-        // file.
+        // A process halts when it reads a damaged page of its H2 file. Try once more: the second
+        // process knows of the damage, and checks whether the Raft log can replace the file.
         failure = run(launcher, replica, RecoveryFiles.Task.CHECK);
       }
       if (failure == null) {
@@ -278,7 +301,10 @@ public final class LastHost {
         forGood ? restore : null);
   }
 
-  /** Leaves behind all nodes except one replica of each group and the front ends of this host. */
+  /**
+   * Chooses the nodes that the recovery lists as lost. It keeps only the front ends of this host,
+   * and in each group the local replica whose Raft log is the most up to date.
+   */
   private NodeChanges plan(NodeLauncher launcher) throws IOException, InterruptedException {
     List<Node> lost = new ArrayList<>(elsewhere());
     for (Role role : GROUPS) {
@@ -301,7 +327,10 @@ public final class LastHost {
         .orElse(candidates.getFirst());
   }
 
-  /** Where the files of these replicas end. Leaves out those that are not intact. */
+  /**
+   * Returns the last Raft log entry that each of these replicas has. Leaves out the replicas whose
+   * files are damaged.
+   */
   Map<Node, RecoveryFiles.End> ends(List<Node> candidates, NodeLauncher launcher)
       throws IOException, InterruptedException {
     if (!inspected.containsKey(candidates)) {
@@ -319,7 +348,9 @@ public final class LastHost {
     return requireNonNull(inspected.get(candidates));
   }
 
-  /** Returns why the task failed, or null. */
+  /**
+   * Runs a task in a process of the replica. Returns why the task failed, or null if it succeeded.
+   */
   private static @Nullable String run(NodeLauncher launcher, Node replica, RecoveryFiles.Task task)
       throws IOException, InterruptedException {
     return await(launcher.launchRecovery(replica, task));
@@ -329,7 +360,8 @@ public final class LastHost {
     try {
       return process.awaitTask(Deadline.in(TASK_TIME));
     } finally {
-      // Ending a process in the middle is safe, like a crash.
+      // Killing the process in the middle of its task is safe, because it has the same effect as a
+      // crash.
       process.process().destroyForcibly().onExit().join();
     }
   }

@@ -14,11 +14,17 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
 
-/** The files of the replicated logs in a data directory. */
+/**
+ * Operations on the directories of the Raft logs in a data directory, for a change of the engine
+ * and for a recovery.
+ */
 public final class LogFiles {
   private static final long MIB = 1 << 20;
 
-  /** Space for the last file of a new log, which an engine fills with zeros. */
+  /**
+   * The extra space for the last file of a new Raft log, which an engine preallocates by filling it
+   * with zeros.
+   */
   private static final long RESERVE_BYTES = 16 * MIB;
 
   private LogFiles() {}
@@ -28,7 +34,7 @@ public final class LogFiles {
   }
 
   /**
-   * Checks that a copy of each log fits beside the log.
+   * Checks that each replica's disk has room for a copy of its Raft log.
    *
    * @throws ToyctlException if a disk has too little free space
    */
@@ -68,11 +74,12 @@ public final class LogFiles {
     return size;
   }
 
-  /** Deletes the log that a node had before its last change of the engine. */
+  /** Deletes the old Raft log that a node has kept from before its last change of the engine. */
   public static void deletePrevious(Path nodeDirectory) throws IOException {
     Path log = log(nodeDirectory);
     if (Files.exists(log)) {
-      // The directory can be a symbolic link. The previous log is beside its target.
+      // The directory of the Raft log can be a symbolic link. The old log is then beside the
+      // directory to which the link points.
       Path real = log.toRealPath();
       DurableFiles.deleteTree(real.resolveSibling(real.getFileName() + ".previous"));
     }

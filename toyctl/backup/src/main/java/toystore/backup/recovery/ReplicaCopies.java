@@ -38,14 +38,17 @@ import toystore.toyctl.cluster.process.NodePorts;
 
 /**
  * A temporary store that runs on copies of stopped replicas, on free ports of the loopback
- * interface. The originals are only read, so they can still return to their groups.
+ * interface. The original replicas are only read, so they can still rejoin their groups later.
  */
 public final class ReplicaCopies {
   private static final Duration START_TIME = Duration.ofMinutes(10);
   private static final Duration STOP_TIME = Duration.ofSeconds(30);
   private static final String HOST = "127.0.0.1";
 
-  /** A catalog that refilled products would report stock that the original never had. */
+  /**
+   * Turns automatic restocking off. Otherwise the copied catalog would report stock that the
+   * original never had.
+   */
   private static final NodeOverrides NO_RESTOCK =
       new NodeOverrides.SameForAll(
           null, true, Map.of(StoreConfig.ENVIRONMENT_PREFIX + "CATALOG_RESTOCK_TO", "0"));
@@ -56,8 +59,8 @@ public final class ReplicaCopies {
     /**
      * Works with the running copies.
      *
-     * @param committedIndex the originals may never have committed the entries of the order log
-     *     after this one. It is {@link Long#MAX_VALUE} if their group has one member
+     * @param committedIndex the last index of the order replicas' Raft log that the originals are
+     *     known to have committed. It is {@link Long#MAX_VALUE} if their group has only one member
      */
     T apply(StoreConfig copies, long committedIndex) throws IOException, InterruptedException;
   }
@@ -69,7 +72,7 @@ public final class ReplicaCopies {
   private final Consumer<String> warnings;
 
   /**
-   * @param data the data directory with the originals
+   * @param data the data directory with the original replicas
    */
   public ReplicaCopies(
       StoreConfig config,
@@ -85,7 +88,7 @@ public final class ReplicaCopies {
   }
 
   /**
-   * Starts the store, uses it and deletes it.
+   * Copies the replicas, starts the temporary store, calls {@code use}, and deletes the store.
    *
    * @param parent the directory in which the copies are made
    * @param timeout how long to wait for the lock of the data directory
@@ -172,7 +175,11 @@ public final class ReplicaCopies {
     }
   }
 
-  /** Records other addresses and no certificates. All other settings are those of the original. */
+  /**
+   * Returns the settings of the temporary store, and records them in its data directory. They have
+   * loopback addresses, free ports and no certificates. All other settings are those of the
+   * original store.
+   */
   private StoreConfig settings(List<Node> replicas, Path work) throws IOException {
     List<Node> nodes = new ArrayList<>();
     for (Node node :
