@@ -11,8 +11,8 @@ import toystore.internal.message.RehearsalState.Phase;
 /**
  * Tracks whether a front end should run a rehearsal (a simulated sale that warms up the JVMs), and
  * the progress of the current rehearsal. A rehearsal is either requested by an operator or started
- * automatically before a sale opens. The messages that this class logs appear among the store's
- * events. Thread-safe.
+ * automatically before a sale opens. The command {@code toyctl events} shows the messages that this
+ * class logs. Thread-safe.
  */
 final class RehearsalAgenda {
   private static final System.Logger LOG = System.getLogger(RehearsalAgenda.class.getName());

@@ -27,12 +27,13 @@ import toystore.protocol.api.Refusal;
 import toystore.protocol.api.UnsendableTextException;
 
 /**
- * Repeats a request until it is answered, and turns each failure into a {@link StoreException}.
+ * Sends the client's requests, retries each until it is answered, and turns each failure into a
+ * {@link StoreException}.
  *
  * @param timeLimit how long each request may take, with all its retries
- * @param waitForStart whether to retry if no front end accepts a connection, and to repeat reads
+ * @param waitForStart whether to retry if no front end accepts a connection, and to retry reads
  *     that get status 503
- * @param ofShop supplies the headers that the program adds
+ * @param ofShop supplies the custom headers of the program that uses the client
  */
 record Calls(
     Transport transport,
@@ -54,8 +55,11 @@ record Calls(
   }
 
   /**
-   * The further headers of all attempts of one request. If the program's code ran between two
-   * attempts, its exception could hide that the first one has bought.
+   * Returns the additional headers of one request: the program's custom headers and the order's
+   * proof.
+   *
+   * <p>Call this method once, before the first attempt. If the program's supplier ran between two
+   * attempts and threw, its exception would hide that the first attempt may have made a purchase.
    */
   Map<String, String> headers(@Nullable String proof) {
     return HeaderText.headers(ofShop.get(), proof);
@@ -96,8 +100,8 @@ record Calls(
   <T> List<T> report(String path, Class<T> type) throws InterruptedException {
     Map<String, String> headers = headers(null);
     TimeLimit end = TimeLimit.of(timeLimit);
-    // A first report can take seconds, and the next front end would begin again. So each attempt
-    // gets all the time that is left.
+    // The first request for a report can take seconds, and after a failover the next front end
+    // would start from scratch. So each attempt gets all the time that is left.
     Transport.Send send = frontEnd -> http().getSlow(frontEnd + path, headers, end.forRequest());
     StoreResult<Page<T>> result =
         transport.sendUntilAnswered(
@@ -109,19 +113,24 @@ record Calls(
     return value(path, result).items();
   }
 
-  /** Sends a write that has the same effect however often it arrives. */
+  /** Sends a write that is idempotent by itself, and so needs no idempotency key. */
   <T> T post(String path, Object body, Decode<T> content) throws InterruptedException {
     return value(path, repeated(attempt(path, body, null, null, content)));
   }
 
-  /** Sends a write that happens once for each key. */
+  /**
+   * Sends a write with an idempotency key, so that it takes effect at most once despite retries.
+   */
   <T> T write(String path, Object body, @Nullable String proof, String key, Decode<T> content)
       throws InterruptedException {
     HeaderText.requireKey(key);
     return value(path, repeated(attempt(path, body, proof, key, content)));
   }
 
-  /** Like {@link #write}, for a request that places orders. */
+  /**
+   * Like {@link #write}, for a request that places orders. Throws an {@link
+   * UndecidedPurchaseException} if the outcome is not known.
+   */
   <T> T buy(String path, Object body, @Nullable String proof, String key, Decode<T> content)
       throws InterruptedException {
     HeaderText.requireKey(key);
@@ -137,7 +146,8 @@ record Calls(
         });
     if (result instanceof StoreResult.Failed<T> failure) {
       Refusal refusal = failure.refusal();
-      // A front end that did not answer may still buy, if units return in the meantime.
+      // A refusal is not final if an earlier attempt got no answer. That attempt may still be in
+      // progress, and can succeed if stock becomes available in the meantime.
       boolean mayStillBuy =
           lost.get() && refusal != null && refusal.reason() != Refusal.Reason.WRONG_ORDER;
       if (mayStillBuy || !failure.judged()) {
@@ -178,7 +188,7 @@ record Calls(
     return transport.http();
   }
 
-  /** Waits, and returns false if the client is closed. */
+  /** Waits for the given time, and returns true. Returns false as soon as the client is closed. */
   boolean pause(Duration time) throws InterruptedException {
     return !http().isClosedWithin(time);
   }
@@ -196,7 +206,7 @@ record Calls(
     return next.find() ? URLDecoder.decode(next.group(1), UTF_8) : null;
   }
 
-  /** Makes a map of alternating names and values, without the values that are null. */
+  /** Builds a map from alternating names and values, and omits the names whose value is null. */
   static Map<String, Object> given(@Nullable Object... pairs) {
     Map<String, Object> fields = new LinkedHashMap<>();
     for (int i = 0; i < pairs.length; i += 2) {
@@ -208,14 +218,20 @@ record Calls(
     return fields;
   }
 
-  /** Adds the {@link #given} parameters to a path, which may have some. */
+  /**
+   * Appends query parameters to a path, which may already have a query. The parameters are
+   * alternating names and values, as for {@link #given}.
+   */
   static String query(String path, @Nullable Object... pairs) {
     var query = new StringJoiner("&", path + (path.contains("?") ? "&" : "?"), "");
     given(pairs).forEach((name, value) -> query.add(name + "=" + encode(value.toString())));
     return query.setEmptyValue(path).toString();
   }
 
-  /** The path of an item. With an empty segment, it would be that of the list. */
+  /**
+   * Returns the path of one item of a collection. Rejects an empty segment, because the result
+   * would be the path of the whole collection.
+   */
   static String below(String list, String segment, String what) {
     if (segment.isEmpty()) {
       throw new UnsendableTextException(what + " must not be empty");

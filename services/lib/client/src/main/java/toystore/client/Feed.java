@@ -15,20 +15,27 @@ import toystore.client.internal.ApiJson;
 import toystore.protocol.api.FeedEvent;
 
 /**
- * Reads every event once and in order; see {@link Sales#feed}. Store the id of each event together
- * with its effect, and begin after this id at the next start. Only one thread may use a feed.
+ * A reader of the store's feed, which returns every event once and in order; see {@link
+ * Sales#feed}. Store the id of each event together with the result of processing it, and resume
+ * after this id when your program restarts. Only one thread may use a {@code Feed}.
  */
 public final class Feed {
   private static final System.Logger LOG = System.getLogger(Feed.class.getName());
 
-  /** After an answer of this length, more events probably wait. */
+  /**
+   * The size of a response from which more events are probably waiting, so that the next page is
+   * prefetched.
+   */
   private static final int LONG_PAGE_BYTES = 32 << 10;
 
   private final Calls calls;
   private final Queue<FeedEvent> fetched = new ArrayDeque<>();
   private @Nullable String after;
 
-  /** The request for the page after {@link #after}, if it has begun early, and its limit. */
+  /**
+   * The prefetch of the page after {@link #after}, or null if there is none. {@link #limitAhead} is
+   * the page size that the prefetch requested.
+   */
   private @Nullable FutureTask<ApiHttpClient.Response> ahead;
 
   private int limitAhead;
@@ -39,9 +46,11 @@ public final class Feed {
   }
 
   /**
-   * Waits for the next event, also for as long as the store is down. It logs each outage.
+   * Waits for the next event, and returns it. If the store is down, this method logs a warning and
+   * keeps waiting.
    *
-   * @throws PlaceLostException if a restore has lost the last event, or the next one is archived
+   * @throws PlaceLostException if a restore has lost the last event that was read, or the next
+   *     event is archived
    * @throws StoreException if the store refuses the request, or the client is closed
    */
   public FeedEvent take() throws InterruptedException {
@@ -60,7 +69,7 @@ public final class Feed {
         warned = true;
       }
       if (fetched.isEmpty()) {
-        // Random, so that readers which began together do not ask together.
+        // The pause is random, so that readers that started together do not poll together.
         calls.pause(Duration.ofMillis(ThreadLocalRandom.current().nextLong(250, 500)));
       }
     }
@@ -68,11 +77,13 @@ public final class Feed {
   }
 
   /**
-   * Returns the next events without waiting for any. After an exception, the feed keeps its place.
+   * Returns the next events, without waiting for new events to occur. After an exception, the
+   * cursor is unchanged, so the call can be repeated.
    *
    * @param limit the largest number of events, at most {@link FeedEvent#MAX_PAGE}
-   * @return an empty list only if the reader is up to date
-   * @throws PlaceLostException if a restore has lost the last event, or the next one is archived
+   * @return the events. The list is empty only if the reader is up to date
+   * @throws PlaceLostException if a restore has lost the last event that was read, or the next
+   *     event is archived
    */
   public List<FeedEvent> poll(int limit) throws InterruptedException {
     if (!fetched.isEmpty()) {
@@ -86,7 +97,8 @@ public final class Feed {
       if (page == null || page.items().isEmpty()) {
         page = calls.get(path, response -> readAheadAndDecode(response, limit));
       }
-      // Also an empty page has a link, which turns "now" into a place.
+      // Even an empty page has a link to the next page. That link replaces the initial cursor "now"
+      // with a fixed cursor.
       after = page.next() == null ? after : page.next();
       return page.items();
     } catch (StoreException e) {
@@ -98,13 +110,17 @@ public final class Feed {
     return Calls.query("/events", "after", after, "limit", limit);
   }
 
-  /** A reader that is far behind lets the store read the next page while it decodes this one. */
+  /**
+   * Decodes a page. If the page is large, the reader is probably far behind, so this method first
+   * starts fetching the next page in the background.
+   */
   private Page<FeedEvent> readAheadAndDecode(ApiHttpClient.Response response, int limit)
       throws IOException {
     String next = Calls.next(response);
     FutureTask<ApiHttpClient.Response> request = null;
     if (next != null && response.body().length >= LONG_PAGE_BYTES) {
-      // The program's headers may depend on its thread.
+      // Get the program's custom headers on the calling thread, because they may depend on
+      // thread-local state.
       Map<String, String> headers = calls.headers(null);
       request =
           new FutureTask<>(() -> calls.with(() -> headers).get(path(next, limit), whole -> whole));
@@ -118,7 +134,10 @@ public final class Feed {
     return page;
   }
 
-  /** The page that was requested early, or null if the feed must ask now. */
+  /**
+   * Returns the prefetched page, or null if there is no usable prefetch and the caller must send a
+   * new request.
+   */
   private @Nullable Page<FeedEvent> pageAhead(int limit) throws InterruptedException {
     FutureTask<ApiHttpClient.Response> request = ahead;
     ahead = null;
@@ -129,7 +148,8 @@ public final class Feed {
     try {
       return readAheadAndDecode(request.get(), limit);
     } catch (ExecutionException e) {
-      // A failure that this call has waited for is its own. An earlier one may be over.
+      // Report the failure if it occurred while this call was waiting. If the prefetch had failed
+      // earlier, the cause may be gone, so let the caller send a new request.
       if (!old && e.getCause() instanceof StoreException failure) {
         throw failure;
       }

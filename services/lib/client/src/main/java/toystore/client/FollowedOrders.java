@@ -8,20 +8,22 @@ import toystore.protocol.api.Restore;
 /**
  * A result of {@link ToyStore#follow}.
  *
- * @param restored null, unless a restore has lost the caller's orders from {@link
- *     Restore#firstOrder} on. The caller discards them; {@code orders} has their successors
- * @param orders empty only if the caller has all orders
- * @param next where the next call continues
+ * @param restored null, unless a restore has lost orders that the caller has already read. The
+ *     caller must then discard its orders from {@link Restore#firstOrder} on, and {@code orders}
+ *     contains the orders that replace them
+ * @param orders the next orders; empty only if the caller has all orders
+ * @param next the position to pass to the next call
  */
 public record FollowedOrders(@Nullable Restore restored, List<Order> orders, Position next) {
   /**
-   * What a reader keeps between two calls.
+   * The state that a reader of orders keeps between two calls.
    *
-   * @param after the number of the last order that it has, or -1
-   * @param restoredMs the time of the last restore that it knows, or 0
+   * @param after the number of the last order that the reader has received, or -1
+   * @param restoredMs the time of the last restore that the reader has seen, in milliseconds since
+   *     1970, or 0
    */
   public record Position(long after, long restoredMs) {
-    /** Before the first order that is not archived. */
+    /** The position before the first order that is not archived. */
     public static final Position START = new Position(-1, 0);
   }
 

@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part of a list. It can be short or empty although more follows.
+ * One page of a list. A page can be short or empty even if more pages follow.
  *
  * @param next the value of {@code after} for the next page, or null after the last page
  */

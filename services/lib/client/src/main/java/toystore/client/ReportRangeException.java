@@ -5,7 +5,10 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import toystore.client.internal.StoreResult;
 
-/** Signals that the store cannot report on a whole range of days, and says which days it can. */
+/**
+ * Signals that the store cannot produce a report for the whole requested range of days. The
+ * exception says which days the store can report on.
+ */
 public final class ReportRangeException extends StoreException {
   private static final long serialVersionUID = 1L;
 
@@ -22,12 +25,18 @@ public final class ReportRangeException extends StoreException {
     return field.isString() ? LocalDate.parse(field.stringValue()) : null;
   }
 
-  /** If the range reaches into archived orders (status 410): the first day that does not. */
+  /**
+   * Returns the first day that has no archived orders, if the request failed because its range
+   * includes archived orders (status 410). Otherwise returns null.
+   */
   public @Nullable LocalDate firstDay() {
     return firstDay;
   }
 
-  /** If the report would have too many rows (status 400): the last day up to which it has not. */
+  /**
+   * Returns the last day up to which the report stays within the limit on rows, if the request
+   * failed because of too many rows (status 400). Otherwise returns null.
+   */
   public @Nullable LocalDate lastDay() {
     return lastDay;
   }

@@ -31,12 +31,17 @@ import toystore.protocol.api.Takings;
 import toystore.protocol.api.UnsendableTextException;
 
 /**
- * Checkouts, pools, refunds, the feed and the reports; see {@link ToyStore#sales}.
+ * The client's methods for checkouts, pools, refunds, the feed and the reports; see {@link
+ * ToyStore#sales}. Thread-safe.
  *
- * <p>Each method repeats its request until a front end answers or the time limit has passed. It
- * throws a {@link StoreException} if the store refuses ({@link StoreException#refusal}) or does not
- * answer. Without an answer, a write may still happen: repeat it, with the same key if it has one.
- * A text that cannot be sent exactly causes an {@link UnsendableTextException}. Thread-safe.
+ * <p>Each method retries its request until a front end answers or the time limit has passed. It
+ * throws a {@link StoreException} if the store refuses the request ({@link StoreException#refusal})
+ * or does not answer. A string that cannot be transmitted unchanged causes an {@link
+ * UnsendableTextException}.
+ *
+ * <p>A write that got no answer may still take effect, so repeat it. If the method has a parameter
+ * {@code key}, repeat it with the same key. This is the idempotency key: the store executes a write
+ * at most once for each key.
  */
 public final class Sales {
   private final Calls calls;
@@ -46,11 +51,11 @@ public final class Sales {
   }
 
   /**
-   * Takes all lines of a basket or none, once for each key. A basket that may wait can also get a
-   * place in a queue; see {@link #awaitTurn}.
+   * Creates a checkout, which reserves either all lines of the basket or none. If the basket allows
+   * waiting, the checkout may join a queue instead; see {@link #awaitTurn}.
    *
-   * @throws UndecidedPurchaseException if the basket is confirmed at once, and the outcome is not
-   *     known
+   * @throws UndecidedPurchaseException if the basket asks to be confirmed at once, and the outcome
+   *     is not known
    */
   public Checkout create(Basket basket, String key) throws InterruptedException {
     return Calls.required(basket).confirm()
@@ -58,7 +63,7 @@ public final class Sales {
         : calls.write("/checkouts", basket, null, key, one(Checkout.class));
   }
 
-  /** Reads a checkout. The status is 404 if the store has none with this id. */
+  /** Reads a checkout. Fails with status 404 if no checkout has this id. */
   public Checkout checkout(String id) throws InterruptedException {
     return calls.get(checkoutPath(id), one(Checkout.class));
   }
@@ -68,11 +73,13 @@ public final class Sales {
   }
 
   /**
-   * Reads a checkout until it no longer waits, or until the time is up. The further back it is, the
-   * less often this method asks. A store that fails after the first answer only delays it.
+   * Polls a checkout until it has left its queue, or until {@code longest} has passed. The further
+   * back the checkout is in the queue, the less often this method polls. After the first successful
+   * read, temporary failures of the store are retried and not thrown.
    *
-   * @return the checkout as it was last read: reserved if it has its turn, released or expired if
-   *     it has lost its place, and waiting if the time is up. It then keeps its place
+   * @return the checkout as it was last read. It is reserved if it has got its turn, and released
+   *     or expired if it has dropped out of the queue. It is still waiting if the time is up, and
+   *     then keeps its position in the queue
    */
   public Checkout awaitTurn(String id, Duration longest) throws InterruptedException {
     TimeLimit end = TimeLimit.of(longest);
@@ -93,35 +100,49 @@ public final class Sales {
     return checkout;
   }
 
-  /** A random pause, so that those who entered together do not ask together. */
+  /**
+   * Returns the pause before the next poll, which grows with the number of checkouts ahead. It is
+   * random, so that buyers who joined the queue together do not poll together.
+   */
   private static Duration pauseBehind(@Nullable Long ahead) {
     long ms = ahead == null ? 2_000 : Math.clamp(10 * ahead, 400, 5_000);
     return Duration.ofMillis(ThreadLocalRandom.current().nextLong(ms / 2, ms));
   }
 
   /**
-   * Places the orders of a checkout. A refusal is final, so the payment can then be refunded. Only
-   * the reason {@code waiting} is not: that checkout has not had its turn yet.
+   * Confirms a checkout, which places its orders. If the store refuses, the refusal is final, so
+   * the caller can refund the payment. The only exception is the reason {@code waiting}, which
+   * means that the checkout is still in its queue.
    *
-   * @param retryIfExpired whether an expired checkout takes its units again, if it can
+   * @param retryIfExpired whether the store tries to get the units again if the checkout has
+   *     expired
    */
   public Checkout confirm(String id, boolean retryIfExpired) throws InterruptedException {
     var body = Map.of("if_expired", retryIfExpired ? "retry" : "refuse");
     return calls.post(checkoutPath(id) + "/confirm", body, one(Checkout.class));
   }
 
-  /** Ends a checkout without orders, and gives its units or its place in the queue back. */
+  /**
+   * Ends a checkout without placing orders. The checkout gives back its reserved units, or leaves
+   * its queue.
+   */
   public Checkout release(String id) throws InterruptedException {
     return calls.post(checkoutPath(id) + "/release", Map.of(), one(Checkout.class));
   }
 
-  /** Keeps a reservation for at least this many seconds from now, within 24 hours in all. */
+  /**
+   * Extends a reservation so that it lasts at least this many seconds from now. A reservation lasts
+   * at most 24 hours in total.
+   */
   public Checkout extend(String id, int seconds, String key) throws InterruptedException {
     var body = Map.of("expires_in", seconds);
     return calls.write(checkoutPath(id) + "/extend", body, null, key, one(Checkout.class));
   }
 
-  /** Lists checkouts, oldest first. It needs a customer, a reference, or a state. */
+  /**
+   * Lists checkouts, oldest first. At least one of {@code customer}, {@code reference} and {@code
+   * state} must be given.
+   */
   public Page<Checkout> checkouts(
       @Nullable String customer,
       @Nullable String reference,
@@ -134,10 +155,10 @@ public final class Sales {
   }
 
   /**
-   * Takes back unused units of an order and refunds their value, once for each key. {@link
-   * Tickets#refund} has further choices.
+   * Takes back units of an order whose tickets have not been used, and refunds their value. {@link
+   * Tickets#refund} has more options.
    *
-   * @param proof that of the order; see {@link Tickets}
+   * @param proof the order's proof, from the answer to the sale; see {@link Tickets}
    * @param restock whether the units can be bought again
    */
   public Refund cancel(
@@ -153,13 +174,17 @@ public final class Sales {
     return calls.write(path, body, proof, key, one(Refund.class));
   }
 
-  /** Tickets, the door, exchanges, and refunds of chosen tickets or amounts. */
+  /**
+   * Returns the client's methods for tickets, admissions, exchanges, and refunds of specific
+   * tickets or amounts.
+   */
   public Tickets tickets() {
     return new Tickets(calls);
   }
 
   /**
-   * The next orders that took units of a pool, whatever their products use now.
+   * Reads a page of the orders that took units from a pool when they were placed, even if their
+   * products use other pools now.
    *
    * @param after the {@link Page#next} of the previous page, or the number of the last archived
    *     order, or null to begin with order 0
@@ -169,7 +194,8 @@ public final class Sales {
   }
 
   /**
-   * The next orders, with how each was paid and what is refunded of it.
+   * Reads a page of orders. Each order includes how it was paid and how much of it has been
+   * refunded.
    *
    * @param after as for {@link #ordersOfPool}
    */
@@ -177,12 +203,12 @@ public final class Sales {
     return calls.get(query("/reports/orders", "after", after), page(Order.class));
   }
 
-  /** The currency and the time zone of the store. */
+  /** Returns the currency and the time zone of the store. */
   public Seller seller() throws InterruptedException {
     return calls.get("/seller", one(Seller.class));
   }
 
-  /** Reads a pool. The status is 404 if the store has none with this name. */
+  /** Reads a pool. Fails with status 404 if no pool has this name. */
   public Pool pool(String name) throws InterruptedException {
     return calls.get(poolPath(name), one(Pool.class));
   }
@@ -191,26 +217,27 @@ public final class Sales {
     return Calls.below("/pools", name, "the name of a pool");
   }
 
-  /** All pools that are not retired, in the order of the catalog. */
+  /** Returns all pools that are not retired, in the order in which the catalog lists them. */
   public List<Pool> pools() throws InterruptedException {
     return calls.all("/pools", Pool.class);
   }
 
-  /** The pools of a show. */
+  /** Returns the pools of a show, which are those with this value in their field {@code group}. */
   public List<Pool> poolsOf(String group) throws InterruptedException {
     return calls.all(query("/pools", "group", group), Pool.class);
   }
 
   /**
-   * Works on the call-off of a pool for a few seconds. Repeat the call with {@link
-   * CallOffRequest#after} until its result is {@link CallOff#done}. Needs the role {@code operate}.
+   * Starts or continues the call-off of a pool, which closes the pool and refunds its orders. One
+   * call does a few seconds of this work. Repeat the call with {@link CallOffRequest#after} until
+   * the result is {@link CallOff#done}. Needs the role {@code operate}.
    */
   public CallOff callOff(String pool, CallOffRequest request) throws InterruptedException {
     return calls.post(poolPath(pool) + "/call-off", request, one(CallOff.class));
   }
 
   /**
-   * A reader of the feed, which has every change of checkouts, orders and tickets.
+   * Returns a reader of the feed, which lists every change of checkouts, orders and tickets.
    *
    * @param after the id of the last event that the caller has, or null for the beginning
    */
@@ -218,21 +245,24 @@ public final class Sales {
     return new Feed(calls, after);
   }
 
-  /** The place after the newest event, from which {@link #feed} reads only new ones. */
+  /**
+   * Returns the cursor after the newest event. Pass it to {@link #feed} to read only new events.
+   */
   public String endOfFeed() throws InterruptedException {
     return requireNonNull(calls.get("/events?after=now", page(JsonNode.class)).next());
   }
 
-  /** As {@link #report(SalesQuery)}, for the days of the store's zone. */
+  /** Like {@link #report(SalesQuery)}, with days in the store's time zone. */
   public List<SalesRow> report(SalesQuery.By by, @Nullable LocalDate from, @Nullable LocalDate to)
       throws InterruptedException {
     return report(new SalesQuery(by, from, to, zone()));
   }
 
   /**
-   * The report of sales, in the order of day and name.
+   * Returns the sales report, sorted by day and name.
    *
-   * @throws ReportRangeException if the range reaches into archived orders, or has too many rows
+   * @throws ReportRangeException if the range includes archived orders, or the report would have
+   *     too many rows
    */
   public List<SalesRow> report(SalesQuery range) throws InterruptedException {
     String path = "/reports/sales";
@@ -243,9 +273,10 @@ public final class Sales {
   }
 
   /**
-   * The next sales, refunds and payouts behind the report of these days, oldest first.
+   * Reads a page of the individual sales, refunds and payouts that make up the report for these
+   * days, oldest first.
    *
-   * @param after the {@link Page#next} of the previous page, or null
+   * @param after the {@link Page#next} of the previous page, or null for the first page
    */
   public Page<Booking> bookings(SalesQuery range, @Nullable String after)
       throws InterruptedException {
@@ -254,13 +285,15 @@ public final class Sales {
     return calls.get(query(days, "zone", zone, "after", after), page(Booking.class));
   }
 
-  /** As {@link #takings(LocalDate, ZoneId)}, for a day of the store's zone. */
+  /** Like {@link #takings(LocalDate, ZoneId)}, for a day in the store's time zone. */
   public List<Takings> takings(LocalDate day) throws InterruptedException {
     return takings(day, zone());
   }
 
   /**
-   * The money of one day for each label of {@code paid_by}, and then that of the shop.
+   * Returns the money that was received and refunded on one day. The list has one row for each
+   * payment method that staff have recorded in {@code paid_by}, followed by one row for the
+   * payments through the online shop.
    *
    * @throws ReportRangeException if the day has archived orders
    */
@@ -269,7 +302,7 @@ public final class Sales {
     return calls.report(query("/reports/takings", "day", day, "zone", name), Takings.class);
   }
 
-  /** The time zone of the store, in which its days begin and end. */
+  /** Returns the time zone of the store, in which its days begin and end. */
   public ZoneId zone() throws InterruptedException {
     return ZoneId.of(requireNonNullElse(seller().zone(), "UTC"));
   }

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.client.internal.StoreResult;
 import toystore.protocol.api.Refusal;
 
-/** Signals that the store did not do what a method of the client asked for. */
+/** Signals that the store has refused a request of the client, or has not answered it. */
 public class StoreException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -21,7 +21,11 @@ public class StoreException extends RuntimeException {
     this.failure = failure;
   }
 
-  /** The unknown name or field that the store gives beside its message, or nothing. */
+  /**
+   * Returns a suffix for the message with the unknown name or field from the error's field {@code
+   * requested}. Returns an empty string if there is no such name, or the message already contains
+   * it.
+   */
   private static String subject(StoreResult.Failed<?> failure) {
     if (failure instanceof StoreResult.Refused<?> refused
         && (refused.status() == 400 || refused.status() == 404)) {
@@ -32,37 +36,43 @@ public class StoreException extends RuntimeException {
   }
 
   /**
-   * The HTTP status of the response, or 0 if there was no valid response. For example, a purchase
-   * fails with status 409 if there is not enough stock.
+   * Returns the HTTP status of the response, or 0 if there was no valid response. For example, a
+   * purchase fails with status 409 if there is not enough stock.
    */
   public int status() {
     return failure instanceof StoreResult.Refused<?> refused ? refused.status() : 0;
   }
 
-  /** Why the store has refused the request with status 409, or null if it has named no reason. */
+  /**
+   * Returns the reason why the store has refused the request with status 409, or null if the store
+   * has given no reason.
+   */
   public @Nullable Refusal refusal() {
     return failure.refusal();
   }
 
   /**
-   * The id under which the store knows the request, or null if the store has not answered. It is
-   * the header {@code X-Request-Id} of the request, if that was valid.
+   * Returns the id that the store used for the request, or null if the store has not answered. If
+   * the request had a valid header {@code X-Request-Id}, the id is the value of that header.
    */
   public @Nullable String requestId() {
     return failure.requestId();
   }
 
-  /** Whether the store was down or busy. A write may then still happen, so repeat it later. */
+  /**
+   * Returns whether the request failed because the store was down or busy. A write may then still
+   * take effect, so repeat it later.
+   */
   public boolean temporary() {
     return failure.temporary();
   }
 
   /**
-   * The result of the last attempt, from which toyctl makes its message.
+   * Returns the result of the last attempt, from which toyctl builds its error message.
    *
    * @hidden
    */
-  @SuppressWarnings("InvalidBlockTag") // Error Prone does not know this tag of Javadoc.
+  @SuppressWarnings("InvalidBlockTag") // Error Prone does not recognise the tag @hidden.
   public StoreResult.Failed<?> failure() {
     return failure;
   }

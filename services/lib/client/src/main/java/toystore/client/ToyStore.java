@@ -45,12 +45,15 @@ import toystore.protocol.api.UnsendableTextException;
  * }
  * }
  *
- * <p>Each method repeats its request until a front end answers or the time limit has passed. If a
- * front end fails or does not answer within 3 s, or if its host is silent for 0.8 s, the request
- * goes to the next one. If the only front end is slow, it also gets a copy on a new connection. All
- * requests of a purchase have the same {@code Idempotency-Key}, so the product is bought at most
- * once. Every method throws a {@link StoreException} if the store refuses the request, or if nobody
- * answers in time. A text that cannot be sent exactly causes an {@link UnsendableTextException}.
+ * <p>Each method retries its request until a front end answers or the time limit has passed. The
+ * request goes to the next front end if a front end fails or does not answer within 3 s, or if its
+ * host does not respond at all for 0.8 s. If there is only one front end and it is slow, the client
+ * sends it a second copy of the request on a new connection. All attempts of a purchase have the
+ * same {@code Idempotency-Key}, so the product is bought at most once.
+ *
+ * <p>Every method throws a {@link StoreException} if the store refuses the request, or if no front
+ * end answers in time. A string that cannot be transmitted unchanged causes an {@link
+ * UnsendableTextException}.
  *
  * <p>Any number of threads can use the same client. {@link #close} ends the requests in progress.
  */
@@ -73,24 +76,25 @@ public final class ToyStore implements AutoCloseable {
   }
 
   /**
-   * Creates a client for front ends that have certificates.
+   * Creates a client for front ends that use HTTPS.
    *
-   * @param frontEnds the addresses of the front ends, for example {@code https://10.0.0.1:12503}. A
-   *     user, query or fragment in an address is not sent
+   * @param frontEnds the addresses of the front ends, for example {@code https://10.0.0.1:12503}.
+   *     User information, a query or a fragment in an address is not sent
    * @param access the certificate of the store and the access token, or null for front ends without
    *     certificates
-   * @throws IllegalArgumentException if an address is invalid, or if there is none
+   * @throws IllegalArgumentException if an address is invalid, or if the list is empty
    */
   public ToyStore(List<String> frontEnds, Duration timeLimit, @Nullable StoreAccess access) {
     this(transport(frontEnds, access), timeLimit, true);
   }
 
   /**
-   * Only for toyctl, whose commands have their own transport.
+   * Creates a client on an existing transport. This constructor is only for toyctl, whose commands
+   * create their own transport.
    *
    * @hidden
    */
-  @SuppressWarnings("InvalidBlockTag") // Error Prone does not know this tag of Javadoc.
+  @SuppressWarnings("InvalidBlockTag") // Error Prone does not recognise the tag @hidden.
   public ToyStore(Transport transport, Duration timeLimit, boolean waitForStart) {
     this(new Calls(transport, timeLimit, waitForStart));
   }
@@ -135,13 +139,14 @@ public final class ToyStore implements AutoCloseable {
 
   /**
    * Returns a client that adds headers to each request, such as {@code traceparent} and {@code
-   * X-Request-Id}. It shares the connections of this client, so {@link #close} closes both.
+   * X-Request-Id}. It shares the connections of this client, so {@link #close} closes both clients.
    *
    * <p>A header that would change the meaning of a request, such as {@code Idempotency-Key} or
    * {@code Authorization}, causes an {@link UnsendableTextException} before the request is sent.
    *
-   * @param headers runs in the calling thread, once for a request with all its retries. A null
-   *     value leaves its header out. These headers replace those of this client with the same name
+   * @param headers supplies the headers. It is called on the calling thread, once for each request
+   *     and not again for retries. A header with a null value is omitted. A supplied header
+   *     replaces a header of the same name that this client already adds
    */
   public ToyStore withHeaders(Supplier<? extends Map<String, ? extends @Nullable String>> headers) {
     return new ToyStore(
@@ -154,9 +159,9 @@ public final class ToyStore implements AutoCloseable {
   }
 
   /**
-   * Says whether people can buy, for a health check. It asks each front end at most once, for at
-   * most 2 s, until one says yes. It throws no {@link StoreException}, because a store that does
-   * not answer sells nothing.
+   * Returns whether people can buy, for a health check. Asks the front ends one after the other,
+   * each at most once and for at most 2 s, until a front end says yes. This method throws no {@link
+   * StoreException}: if the store does not answer, the result says that people cannot buy.
    */
   public Health health() throws InterruptedException {
     Transport transport = calls.transport();
@@ -174,25 +179,27 @@ public final class ToyStore implements AutoCloseable {
     };
   }
 
-  /** Like {@link #change(List, String)}, with a new key. */
+  /** Like {@link #change(List, String)}, with a random idempotency key. */
   public List<ChangedProduct> change(ProductChange... changes) throws InterruptedException {
     return change(List.of(changes), UUID.randomUUID().toString());
   }
 
-  /** Like {@link #change(List, String, String)}, for the user {@code shop}. */
+  /** Like {@link #change(List, String, String)}, with the user name {@code shop}. */
   public List<ChangedProduct> change(List<ProductChange> changes, String key)
       throws InterruptedException {
     return change(changes, key, "shop");
   }
 
   /**
-   * Adds or changes products and pools, once for each key. The store makes all changes or none, and
-   * every front end shows them when this method returns. It needs the role {@code operate}.
+   * Adds or changes products and pools, at most once for each idempotency key. The store makes
+   * either all changes or none, and every front end shows them when this method returns. Needs the
+   * role {@code operate}.
    *
    * @param changes 1 to 1,000 changes, which the store makes in this order
    * @param key as for {@link #buy(String, long, String)}. After a {@link StoreException#temporary}
    *     failure the changes may still happen, so repeat them with the same key
-   * @param user whom the history names, unless the client has a token
+   * @param user the author that the products' change history records. If the client has a token,
+   *     the token's name is recorded instead
    * @return the new states of the changed products and pools
    */
   public List<ChangedProduct> change(List<ProductChange> changes, String key, String user)
@@ -203,33 +210,39 @@ public final class ToyStore implements AutoCloseable {
         .items();
   }
 
-  /** Checkouts, pools, refunds, the feed and the reports, on the connections of this client. */
+  /**
+   * Returns the methods for checkouts, pools, refunds, the feed and the reports. They use the
+   * connections of this client.
+   */
   public Sales sales() {
     return new Sales(calls);
   }
 
-  /** Returns all products, in the order of the catalog. */
+  /** Returns all products, in the order in which the catalog lists them. */
   public List<Product> products() throws InterruptedException {
     return calls.all("/products?view=full", Product.class);
   }
 
-  /** Returns the products of a show or of a line of goods. */
+  /**
+   * Returns the products whose field {@code group} has this value, such as the products of one show
+   * or one product line.
+   */
   public List<Product> productsOf(String group) throws InterruptedException {
     return calls.all(query("/products?view=full", "group", group), Product.class);
   }
 
   /**
-   * Returns all fields of a product, or nothing if no product has this name. The catalog answers
-   * each call, so {@link #productSummary} is faster.
+   * Returns all fields of a product, or an empty result if no product has this name. This read is
+   * never cached, so {@link #productSummary} is faster.
    */
   public Optional<Product> product(String name) throws InterruptedException {
     return find(productPath(name) + "?view=full", Product.class);
   }
 
   /**
-   * Returns the name, price and quantity of a product, or nothing if no product has this name. The
-   * front end answers from its cache, unless the product uses a pool. The cache is never out of
-   * date.
+   * Returns the name, price and quantity of a product, or an empty result if no product has this
+   * name. The front end answers from its cache, unless the product uses a pool. The cache is never
+   * out of date.
    */
   public Optional<ProductSummary> productSummary(String name) throws InterruptedException {
     return find(productPath(name), ProductSummary.class);
@@ -240,15 +253,16 @@ public final class ToyStore implements AutoCloseable {
   }
 
   /**
-   * Returns an order with its cancelled units, or nothing if no order has this number. Fails if the
-   * order is archived.
+   * Returns an order with the number of its cancelled units, or an empty result if no order has
+   * this number. Fails if the order is archived.
    */
   public Optional<Order> order(long number) throws InterruptedException {
     Optional<Order> order = find("/orders/" + number + "?view=full", Order.class);
     if (order.isEmpty() || order.get().cancelled() != null) {
       return order;
     }
-    // A replica without a leader leaves the field out, and the order would look sold.
+    // A replica that has no leader omits the field "cancelled". Read the count separately, because
+    // a cancelled order would otherwise look as if it were not cancelled.
     List<JsonNode> rows = calls.all("/cancelled-units?orders=" + number, JsonNode.class);
     int units = rows.stream().mapToInt(row -> row.path("quantity").asInt()).sum();
     return Optional.of(order.get().withCancelled(units));
@@ -266,11 +280,13 @@ public final class ToyStore implements AutoCloseable {
   }
 
   /**
-   * Returns the orders that follow an order. To read all orders, begin with null, and continue with
-   * the number of the last order that you got, until the list is empty. A program that keeps this
-   * number for later uses {@link #follow}, because a restore gives numbers again.
+   * Returns the orders after a given order number. To read all orders, begin with null, and
+   * continue with the number of the last order that you got, until the list is empty. If your
+   * program stores this number to resume later, use {@link #follow} instead, because order numbers
+   * can be reused after a restore.
    *
-   * @param after the number of the last order that the caller has, or null for none
+   * @param after the number of the last order that the caller has, or null to begin with the first
+   *     order
    * @param limit the largest number of orders in the list, at most 1,000
    */
   public List<Order> orders(@Nullable Long after, int limit) throws InterruptedException {
@@ -278,7 +294,10 @@ public final class ToyStore implements AutoCloseable {
     return calls.get(path, Calls.page(Order.class)).items();
   }
 
-  /** Like {@link #orders}, but goes back if a restore has lost orders that the caller has read. */
+  /**
+   * Like {@link #orders}, but detects restores. If a restore has lost orders that the caller has
+   * already read, this method reports the restore and continues from the first lost order number.
+   */
   public FollowedOrders follow(FollowedOrders.Position position, int limit)
       throws InterruptedException {
     Restore restored = null;
@@ -286,10 +305,13 @@ public final class ToyStore implements AutoCloseable {
     long knownMs = position.restoredMs();
     while (true) {
       List<Order> page = orders(after < 0 ? null : after, limit);
-      // The page is valid only if no restore came before its end.
+      // Read the restores after the page. If there is a new restore, the page may be invalid, and
+      // the loop reads it again.
       long beforeMs = knownMs;
       List<Restore> restores = restores();
-      // A backup from before the known restore has replaced all that followed it.
+      // If the last restore that the caller has seen is missing from the list, the store has since
+      // been restored from a backup that is older than that restore. Then treat all of the caller's
+      // orders as lost.
       boolean isUndone =
           beforeMs != 0 && restores.stream().noneMatch(one -> one.timeMs() == beforeMs);
       for (Restore listed : restores) {
@@ -315,7 +337,7 @@ public final class ToyStore implements AutoCloseable {
   }
 
   /**
-   * Buys a product once, with a new key.
+   * Buys a product, with a random idempotency key.
    *
    * @throws UndecidedPurchaseException if the outcome is not known
    */
@@ -324,11 +346,12 @@ public final class ToyStore implements AutoCloseable {
   }
 
   /**
-   * Buys a product once for each key. A program that must not buy twice, even if it crashes during
-   * the purchase, stores the key first, and later repeats the purchase with the same key.
+   * Buys a product, at most once for each idempotency key. To avoid buying twice even if your
+   * program crashes during the purchase, store the key first, and later repeat the purchase with
+   * the same key.
    *
-   * @param key 1 to 255 printable characters of ASCII that no other purchase has, with no space at
-   *     either end
+   * @param key 1 to 255 printable ASCII characters, with no space at either end. Each purchase
+   *     needs its own key
    * @throws UndecidedPurchaseException if the outcome is not known
    */
   public Purchase buy(String name, long quantity, String key) throws InterruptedException {
@@ -349,7 +372,11 @@ public final class ToyStore implements AutoCloseable {
     };
   }
 
-  /** The store names no reason if a purchase without a customer lacks the product's own stock. */
+  /**
+   * Adds the reason {@code out_of_stock} to a refusal with status 409 that has no reason. The store
+   * omits the reason when it refuses a purchase without a customer because the product's own stock
+   * is too low.
+   */
   private static StoreResult.Failed<?> withReason(StoreResult.Failed<?> failure) {
     if (failure instanceof StoreResult.Refused<?> refused
         && refused.status() == 409
@@ -362,7 +389,8 @@ public final class ToyStore implements AutoCloseable {
   }
 
   /**
-   * Buys a product for a customer, once for each key. It counts for the product's limit.
+   * Buys a product for a customer, at most once for each idempotency key. The units count towards
+   * the product's limit per customer.
    *
    * @throws UndecidedPurchaseException if the outcome is not known
    */
@@ -372,7 +400,9 @@ public final class ToyStore implements AutoCloseable {
     return calls.buy("/orders", body, null, key, Transport::purchase);
   }
 
-  /** Whether this client, or another one on the same connections, has been closed. */
+  /**
+   * Returns whether this client, or another client that shares its connections, has been closed.
+   */
   public boolean isClosed() {
     return calls.transport().http().isClosed();
   }

@@ -19,13 +19,15 @@ public final class UndecidedPurchaseException extends StoreException {
     this.key = key;
   }
 
-  /** Always null, because no refusal of this purchase is final. */
+  /**
+   * Returns null, because the purchase may still succeed even if the store has refused one attempt.
+   */
   @Override
   public @Nullable Refusal refusal() {
     return null;
   }
 
-  /** The key with which to repeat the request. */
+  /** Returns the idempotency key with which to repeat the request. */
   public String key() {
     return key;
   }

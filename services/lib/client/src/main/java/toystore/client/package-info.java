@@ -1,4 +1,4 @@
-/** The client of a store; begin with {@link toystore.client.ToyStore}. */
+/** The Java client of a store. Its entry point is {@link toystore.client.ToyStore}. */
 @NullMarked
 package toystore.client;
 

@@ -46,7 +46,10 @@ public final class ApiHttpClient implements AutoCloseable {
   /** The JDK's client for addresses that begin with "https:". */
   private @Nullable HttpClient encrypted;
 
-  /** The clients that have got a response. The others have no kept connections. */
+  /**
+   * The JDK clients that have received at least one response. Only these clients can have idle
+   * keep-alive connections.
+   */
   private final Set<HttpClient> used =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
@@ -65,6 +68,8 @@ public final class ApiHttpClient implements AutoCloseable {
   }
 
   /**
+   * Creates a client for a short-lived program.
+   *
    * @param access the certificate and the token for a store that needs them, or null
    */
   public ApiHttpClient(@Nullable Credentials access) {
@@ -72,10 +77,12 @@ public final class ApiHttpClient implements AutoCloseable {
   }
 
   /**
-   * Creates a client for a program that runs for long, so that a firewall may drop its connections.
+   * Creates a client for a long-running program. This client expects that a firewall may silently
+   * drop its idle connections.
    *
-   * @param frontEnds with several, a request to a silent host ends before its limit. With one, a
-   *     request may be sent twice: see {@link RequestCopy}
+   * @param frontEnds the number of front ends. If there are several, a request to an unresponsive
+   *     host fails before its time limit; see {@link SilentHostCheck}. If there is only one, an
+   *     unanswered request may be sent a second time; see {@link RequestCopy}
    */
   public static ApiHttpClient lasting(@Nullable Credentials access, int frontEnds) {
     return new ApiHttpClient(access, frontEnds > 1 ? new SilentHostCheck() : null, true);
@@ -98,7 +105,10 @@ public final class ApiHttpClient implements AutoCloseable {
       return headers.firstValue(name).orElse(null);
     }
 
-    /** The error message in the body, or a text with the status if the body contains no error. */
+    /**
+     * Returns the error message in the body, or a text with the status if the body contains no
+     * error.
+     */
     public String errorMessage() {
       return error().path("message").asString("HTTP status " + status);
     }
@@ -111,12 +121,17 @@ public final class ApiHttpClient implements AutoCloseable {
       }
     }
 
-    /** The content of a successful response. */
+    /**
+     * Returns the field {@code data} of the body, which is the content of a successful response.
+     */
     public JsonNode data() throws IOException {
       return ApiJson.tree(body).path("data");
     }
 
-    /** The version in a header, or null if it has no valid one. */
+    /**
+     * Returns the version number in the given header, or null if the header is missing or not a
+     * valid number.
+     */
     public @Nullable Long version(String name) {
       String digits = headers.firstValue(name).orElse("").replace("\"", "");
       return digits.matches("[0-9]{1,18}") ? Long.valueOf(digits) : null;
@@ -127,13 +142,19 @@ public final class ApiHttpClient implements AutoCloseable {
     return get(url, Map.of(), limit);
   }
 
-  /** Also sends headers from {@link HeaderText#headers}. */
+  /**
+   * Sends a GET request with additional headers, which {@link HeaderText#headers} has validated.
+   */
   public Response get(String url, Map<String, String> headers, Duration limit)
       throws IOException, InterruptedException {
     return send(request(url, headers).GET(), limit, false, RequestCopy.READ);
   }
 
-  /** Like {@link #get}, for a request that may wait for long. It avoids a dropped connection. */
+  /**
+   * Like {@link #get}, for a request whose answer may take a long time. A client that was created
+   * with {@link #lasting} opens a new connection for it, because a firewall may have dropped an
+   * idle connection.
+   */
   public Response getSlow(String url, Map<String, String> headers, Duration limit)
       throws IOException, InterruptedException {
     return send(request(url, headers).GET(), limit, expectsDrops, null);
@@ -143,14 +164,17 @@ public final class ApiHttpClient implements AutoCloseable {
    * Sends a POST request with a JSON body.
    *
    * @param key the value of the Idempotency-Key header, or null to send no such header
-   * @throws UnsendableTextException if the key would arrive changed
+   * @throws UnsendableTextException if an HTTP header cannot carry the key unchanged
    */
   public Response post(String url, byte[] json, @Nullable String key, Duration limit)
       throws IOException, InterruptedException {
     return post(url, json, key, Map.of(), limit);
   }
 
-  /** Also sends headers from {@link HeaderText#headers}. */
+  /**
+   * Sends a POST request with a JSON body and additional headers, which {@link HeaderText#headers}
+   * has validated.
+   */
   public Response post(
       String url, byte[] json, @Nullable String key, Map<String, String> headers, Duration limit)
       throws IOException, InterruptedException {
@@ -199,10 +223,12 @@ public final class ApiHttpClient implements AutoCloseable {
   }
 
   /**
-   * A firewall that has silently dropped one connection has dropped the idle ones too. The JDK's
-   * client cannot close these, so a new client takes its place. Its requests in progress go on.
+   * Discards a JDK client after a request has gone unanswered, so that later requests use a new
+   * client. If a firewall has silently dropped one connection, it has dropped the other idle
+   * connections too, and the JDK's client has no way to close only these. The old client's requests
+   * in progress continue.
    */
-  @SuppressWarnings("ReferenceEquality") // another request may have replaced it already
+  @SuppressWarnings("ReferenceEquality") // another request may have replaced the client already
   private synchronized void retire(boolean encrypt, HttpClient client) {
     if (expectsDrops && client == (encrypt ? encrypted : plain)) {
       keep(encrypt, null);
@@ -211,8 +237,9 @@ public final class ApiHttpClient implements AutoCloseable {
   }
 
   /**
-   * The JDK's client needs an {@link SSLContext} even if it never encrypts. The default one reads
-   * all certificates that the JDK trusts, which takes longer than a request.
+   * Returns an {@link SSLContext} that trusts no certificates. The JDK's client needs a context
+   * even if it never encrypts. The default context loads all certificates that the JDK trusts,
+   * which takes longer than a request.
    */
   private static SSLContext trustingNobody() {
     try {
@@ -259,7 +286,7 @@ public final class ApiHttpClient implements AutoCloseable {
     }
   }
 
-  @SuppressWarnings("CollectionUndefinedEquality") // a future equals only itself
+  @SuppressWarnings("CollectionUndefinedEquality") // futures are compared by identity
   private Response exchange(
       HttpClient client,
       HttpRequest built,
@@ -353,9 +380,9 @@ public final class ApiHttpClient implements AutoCloseable {
   }
 
   /**
-   * Whether the message of an exception describes the internal state of the HTTP client, such as
-   * "HTTP/1.1 header parser received no bytes". The message of a subclass of {@link IOException}
-   * says what happened to the connection.
+   * Returns whether the message of an exception only describes the internal state of the JDK's
+   * client, such as "HTTP/1.1 header parser received no bytes". This is the case for a plain {@link
+   * IOException}. The subclasses have messages that say what happened to the connection.
    */
   private static boolean isLibraryMessage(IOException failure) {
     return failure.getClass().equals(IOException.class);
@@ -365,7 +392,10 @@ public final class ApiHttpClient implements AutoCloseable {
     return closed.getCount() == 0;
   }
 
-  /** Waits until the time has passed, or until this client is closed. Then returns true. */
+  /**
+   * Waits until this client is closed, but at most for the given time. Returns whether the client
+   * is closed.
+   */
   public boolean isClosedWithin(Duration time) throws InterruptedException {
     return closed.await(time.toNanos(), TimeUnit.NANOSECONDS);
   }

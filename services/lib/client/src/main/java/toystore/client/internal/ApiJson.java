@@ -20,8 +20,9 @@ import tools.jackson.databind.node.ObjectNode;
 import toystore.protocol.api.Added;
 
 /**
- * Writes requests and reads answers, with whichever Jackson 3 the shop's framework has chosen. The
- * methods that read turn Jackson's unchecked exceptions into an {@link IOException}.
+ * Writes the JSON of requests and reads the JSON of answers. It works with any version of Jackson
+ * 3, because the framework of the program that uses the client chooses the version. The reading
+ * methods turn Jackson's unchecked exceptions into an {@link IOException}.
  */
 public final class ApiJson {
   private static final ObjectMapper MAPPER =
@@ -30,13 +31,14 @@ public final class ApiJson {
           .annotationIntrospector(new Fields())
           .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
           .disable(EnumFeature.READ_ENUMS_USING_TO_STRING, EnumFeature.WRITE_ENUMS_USING_TO_STRING)
-          // Half of a surrogate pair reaches the store as an escape, and the store refuses it.
+          // Write surrogates as JSON escapes, so that an unpaired surrogate reaches the store
+          // unchanged and the store rejects it.
           .disable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
-          // An amount keeps all its digits.
+          // Read amounts of money without losing digits.
           .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-          // A newer store may add fields.
+          // A newer release of the store may add fields.
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-          // An answer leaves out an optional number that is 0, and an optional flag that is false.
+          // The store omits an optional number that is 0, and an optional flag that is false.
           .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
           .build();
 
@@ -54,25 +56,26 @@ public final class ApiJson {
     }
   }
 
-  /** The fields that {@link #write} would write. */
+  /** Returns the fields that {@link #write} would write, as a mutable tree. */
   public static ObjectNode fields(Object value) {
     return MAPPER.valueToTree(value);
   }
 
-  /** Reads an object of an answer. */
+  /** Converts a JSON object from an answer to the given type. */
   public static <T> T read(JsonNode node, Class<T> type) throws IOException {
     if (!node.isObject()) {
       throw new IOException("the answer has no " + type.getSimpleName());
     }
     try {
-      // Jackson 3.0 has another signature of treeToValue, so compiled code cannot call it there.
+      // Avoid treeToValue. Its signature differs in Jackson 3.0, so this compiled class could not
+      // call it with that version.
       return MAPPER.readerFor(type).readValue(node);
     } catch (JacksonException e) {
       throw new IOException("the answer has no valid " + type.getSimpleName(), e);
     }
   }
 
-  /** Reads a list of objects of an answer. */
+  /** Converts a JSON array of objects from an answer to a list of the given type. */
   public static <T> List<T> list(JsonNode node, Class<T> type) throws IOException {
     if (!node.isArray()) {
       throw new IOException("the answer has no list");
@@ -85,7 +88,11 @@ public final class ApiJson {
   }
 
   private static final class Fields extends JacksonAnnotationIntrospector {
-    /** A missing field is an error, so that a short view never passes for a whole one. */
+    /**
+     * Makes every field required unless it is annotated as optional. An answer with fewer fields,
+     * such as the short view of a product, then causes an error instead of being taken for the full
+     * view.
+     */
     @Override
     public Boolean hasRequiredMarker(MapperConfig<?> config, AnnotatedMember member) {
       return !member.hasAnnotation(Added.class) && !member.hasAnnotation(JsonInclude.class);

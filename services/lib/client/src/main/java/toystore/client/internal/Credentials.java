@@ -59,7 +59,7 @@ public final class Credentials {
     return tls;
   }
 
-  /** The value of the Authorization header, or null if the client has no token. */
+  /** Returns the value of the Authorization header, or null if the client has no token. */
   public @Nullable String authorization() {
     return token == null ? null : "Bearer " + token;
   }

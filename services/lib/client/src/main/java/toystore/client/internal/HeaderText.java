@@ -7,13 +7,17 @@ import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.UnsendableTextException;
 
 /**
- * Refuses texts that a header cannot carry exactly. The JDK sends a question mark for an accented
- * letter, and HTTP removes spaces at the ends, so two texts would arrive as one.
+ * Rejects strings that an HTTP header cannot carry unchanged. The JDK sends a question mark for an
+ * accented letter, and HTTP removes leading and trailing spaces. Two different strings could thus
+ * arrive as the same value.
  */
 public final class HeaderText {
   private static final Pattern NAME = Pattern.compile("[-!#$%&'*+.^_`|~0-9A-Za-z]+");
 
-  /** The headers that decide what a request does, who sends it, or how its answer is encoded. */
+  /**
+   * The headers that the calling program may not set, because they determine what a request does,
+   * who sends it, or how its answer is encoded.
+   */
   private static final Pattern RESERVED =
       Pattern.compile(
           "authorization|idempotency-key|order-proof|last-event-id|accept|accept-encoding|range"
@@ -24,11 +28,13 @@ public final class HeaderText {
   private HeaderText() {}
 
   /**
-   * Returns the further headers of a request.
+   * Validates and returns the additional headers of a request.
    *
-   * @param ofShop those that the program adds. A null value leaves its header out
+   * @param ofShop the custom headers of the program that uses the client. A header with a null
+   *     value is omitted
    * @param proof the proof of an order, or null
-   * @throws UnsendableTextException if a header would arrive changed, or would change the request
+   * @throws UnsendableTextException if a header cannot be transmitted unchanged, or would change
+   *     the meaning of the request
    */
   public static Map<String, String> headers(
       Map<String, ? extends @Nullable String> ofShop, @Nullable String proof) {
@@ -54,7 +60,10 @@ public final class HeaderText {
     return all;
   }
 
-  /** Without a key, each repetition of a write would take effect. */
+  /**
+   * Throws if the idempotency key is null. Without a key, each retry of a write would take effect
+   * again.
+   */
   public static void requireKey(@Nullable String key) {
     if (key == null) {
       throw new UnsendableTextException(
@@ -63,9 +72,10 @@ public final class HeaderText {
   }
 
   /**
-   * Returns the text. The message of the exception does not contain it, because it may be a secret.
+   * Checks that a header can carry the text unchanged, and returns the text. The message of the
+   * exception does not contain the text, because it may be a secret.
    *
-   * @throws UnsendableTextException if the text would arrive changed
+   * @throws UnsendableTextException if the text cannot be transmitted unchanged
    */
   static String exact(String what, String text) {
     if (!text.chars().allMatch(c -> c >= ' ' && c <= '~')) {

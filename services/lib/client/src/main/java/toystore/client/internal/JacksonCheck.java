@@ -6,17 +6,19 @@ import tools.jackson.databind.cfg.PackageVersion;
 import toystore.protocol.api.Restore;
 
 /**
- * Checks that the shop's Jackson works before the client sends anything. Jackson 2 and Jackson 3
- * share the library {@code jackson-annotations}, so a framework with Jackson 2 can choose a version
- * that is too old. The client could then send a purchase, and fail when it reads the answer.
+ * Checks that the Jackson libraries on the program's class path work, before the client sends
+ * anything. Jackson 2 and Jackson 3 share the library {@code jackson-annotations}, so a framework
+ * with Jackson 2 can choose a version of it that is too old for Jackson 3. The client could then
+ * send a purchase, and fail when it reads the answer.
  */
 public final class JacksonCheck {
   private JacksonCheck() {}
 
   /**
-   * Writes and reads a record.
+   * Writes a sample record as JSON and reads it back.
    *
-   * @throws IllegalStateException if that fails; the message says what the shop has to change
+   * @throws IllegalStateException if that fails; the message says which dependency the program has
+   *     to update
    */
   public static void run() {
     try {
@@ -24,7 +26,7 @@ public final class JacksonCheck {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (LinkageError e) {
-      // Jackson 3.0 was released with the annotations 2.20, Jackson 3.1 with 2.21, and so on.
+      // Jackson 3.0 needs jackson-annotations 2.20, Jackson 3.1 needs 2.21, and so on.
       throw new IllegalStateException(
           "Jackson %s needs com.fasterxml.jackson.core:jackson-annotations 2.%d or later; set that version in the dependency management of your build"
               .formatted(PackageVersion.VERSION, 20 + PackageVersion.VERSION.getMinorVersion()),

@@ -9,20 +9,32 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The only front end may be slow, or a firewall may have dropped the kept connection. So a request
- * without an answer stays open, and a copy goes out on a new connection. This says when, and which
- * of the two results counts.
+ * The rules for hedged requests, by kind of request: when to send a copy of an unanswered request,
+ * and which of the two results to use.
+ *
+ * <p>A client with only one front end cannot tell whether that front end is slow or a firewall has
+ * dropped the keep-alive connection. So it leaves the unanswered request open, and sends a copy on
+ * a new connection.
  */
 enum RequestCopy {
   READ(Duration.ofSeconds(3)),
 
-  /** A sale waits in line for up to 5 s, and a copy of it would only make the line longer. */
+  /**
+   * A write. Its delay is longer than that of a read, because a busy front end queues a sale for up
+   * to 5 s, and a copy during that time would only lengthen the queue.
+   */
   WRITE(Duration.ofSeconds(6)),
 
-  /** A write that can succeed after its copy was refused, because stock has returned. */
+  /**
+   * A write that places orders. A refusal of one of the two requests is not final: the other
+   * request can still succeed if stock becomes available.
+   */
   PURCHASE(Duration.ofSeconds(6));
 
-  /** The statuses with which the store judges the request itself, and so also its copy. */
+  /**
+   * The statuses that depend on the request itself and not on a temporary condition, so that they
+   * hold for both the original and the copy.
+   */
   private static final Set<Integer> VERDICTS = Set.of(200, 400, 404, 409, 410, 413, 415, 422);
 
   private final Duration patience;
@@ -38,13 +50,21 @@ enum RequestCopy {
     return buys ? PURCHASE : WRITE;
   }
 
-  /** An open copy leaves a refused purchase undecided, so a short limit does not hasten it. */
+  /**
+   * Returns how long to wait before sending the copy. This is at most half of the request's time
+   * limit, except for a purchase. A purchase is never copied early, because its outcome stays
+   * unknown if one request is refused while the other is unanswered.
+   */
   Duration patience(Duration limit) {
     Duration half = limit.dividedBy(2);
     return this == PURCHASE || patience.compareTo(half) < 0 ? patience : half;
   }
 
-  /** Completes with the first result that holds whatever the other is, or else after both. */
+  /**
+   * Combines the results of the original request and its copy. The returned future completes as
+   * soon as either request has a conclusive result. Otherwise it waits for both, and completes with
+   * the result that has the higher {@link #weight}.
+   */
   <T> CompletableFuture<HttpResponse<T>> race(
       CompletableFuture<HttpResponse<T>> first, CompletableFuture<HttpResponse<T>> copy) {
     CompletableFuture<HttpResponse<T>> settled = new CompletableFuture<>();
@@ -72,7 +92,10 @@ enum RequestCopy {
     });
   }
 
-  /** A request that may still be under way outweighs a refusal, and that any other failure. */
+  /**
+   * Ranks an inconclusive result. The highest rank goes to a request that may still be in progress
+   * at the store, the next to a refusal (status 409), and the lower ranks to all other failures.
+   */
   private static int weight(int status, @Nullable Throwable failure) {
     if (failure != null) {
       return failure.getCause() instanceof ConnectException ? 0 : 3;

@@ -4,11 +4,13 @@ import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
-/** Decides when an operation that failed at one front end continues at the next one. */
+/**
+ * Schedules the retries of one operation, which moves on to the next front end after each failure.
+ */
 final class Retries {
   /**
-   * If there are several front ends, the time after which the next one gets the request, because
-   * the first one might hang.
+   * The time limit of one attempt if there are several front ends. After this time, the next front
+   * end gets the request, because the current front end might hang.
    */
   private static final Duration MAX_ATTEMPT = Duration.ofSeconds(3);
 
@@ -29,16 +31,16 @@ final class Retries {
     this.deadline = TimeLimit.of(limit);
   }
 
-  /** The time limit of the next request. */
+  /** Returns the time limit of the next attempt. */
   Duration nextAttempt() {
     return frontEnds == 1 ? deadline.forRequest() : deadline.atMost(MAX_ATTEMPT);
   }
 
   /**
-   * Waits before the next attempt. The next front end gets the request at once. After all front
-   * ends have failed, this method waits for a random time, so that the clients of a store that was
-   * down do not all return together. The wait grows with each round, and is at least as long as any
-   * front end requested.
+   * Waits before the next attempt. There is no wait while the current round has a front end that
+   * has not been tried. After all front ends have failed, this method waits for a random time, so
+   * that the clients of a store that was down do not all return together. The wait grows with each
+   * round, and is at least as long as any front end has requested with Retry-After.
    *
    * @return false if the client is closed, or if the deadline passes before another attempt may
    *     begin
@@ -55,7 +57,11 @@ final class Retries {
     return wait.compareTo(deadline.left()) < 0 && !http.isClosedWithin(wait);
   }
 
-  /** The last attempt may have too little time for an answer, and must not hide an earlier one. */
+  /**
+   * Remembers the store's last error response, and attaches it to a later failure that has no
+   * response. The final attempt may have too little time to get an answer, and its timeout must not
+   * hide the earlier error.
+   */
   private void keepLastAnswer(StoreResult.Failed<?> failure) {
     if (failure instanceof StoreResult.Refused<?> refused) {
       lastAnswer = refused;

@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the header Retry-After. The store sends seconds, and a proxy may send a date. */
 final class RetryAfter {
-  /** A much longer time has too many nanoseconds for a long. */
+  /**
+   * The upper limit of the wait. A much longer time would overflow a long when it is converted to
+   * nanoseconds.
+   */
   private static final long MAX_SECONDS = 999_999_999;
 
   private RetryAfter() {}
@@ -17,7 +20,9 @@ final class RetryAfter {
   /**
    * Returns the time to wait, or null if the header is missing or invalid.
    *
-   * @param date the header Date. A date counts from there, because this host's clock can differ
+   * @param header the value of the header Retry-After
+   * @param date the value of the response's header Date. If Retry-After contains a date, the wait
+   *     is measured from this value, because this host's clock can differ from the sender's
    */
   static @Nullable Duration in(@Nullable String header, @Nullable String date) {
     if (header != null && header.matches("[0-9]+")) {

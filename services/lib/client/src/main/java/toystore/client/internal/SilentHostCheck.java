@@ -8,17 +8,22 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells a lost host from a front end that waits for an election. Both leave a request unanswered,
- * but only the second one answers a request for its page. Thread-safe.
+ * Distinguishes an unreachable host from a front end that is waiting for a leader election. Both
+ * leave a request unanswered. This class sends a probe to the path {@code /}, which a running front
+ * end answers even during an election. A host is <em>silent</em> if the probe times out.
+ * Thread-safe.
  */
 final class SilentHostCheck {
-  /** How long a request waits before its host is checked. */
+  /** How long a request may be unanswered before its host is probed. */
   static final Duration PATIENCE = Duration.ofMillis(300);
 
-  /** How long the host may take for its page. */
+  /** How long the host may take to answer the probe. */
   static final Duration PROBE_LIMIT = Duration.ofMillis(500);
 
-  /** After a host was silent, no other one is given up for this time: all may be just slow. */
+  /**
+   * The time after one host was found silent during which no other host is reported as silent. All
+   * hosts may merely be slow, and the client must not abandon each of them in turn.
+   */
   private static final Duration TRUCE = Duration.ofSeconds(10);
 
   private record Probe(URI page, long begunNanos, CompletableFuture<Boolean> silent) {}
@@ -29,7 +34,8 @@ final class SilentHostCheck {
    * Returns a future that completes with true if the host of this address is silent. Requests that
    * wait at the same time share one probe.
    *
-   * @param send requests a page, and fails with a timeout after {@link #PROBE_LIMIT}
+   * @param send sends the probe to the given URL, and fails with a timeout after {@link
+   *     #PROBE_LIMIT}
    */
   synchronized CompletableFuture<Boolean> isSilent(
       URI address, Function<URI, CompletableFuture<?>> send) {

@@ -20,28 +20,34 @@ public sealed interface StoreResult<T> {
   /** The request did not succeed. */
   sealed interface Failed<T> extends StoreResult<T> {
     /**
-     * Whether the same request might succeed if the client repeats it later or at another front
-     * end.
+     * Returns whether the same request might succeed if the client repeats it later or at another
+     * front end.
      */
     boolean temporary();
 
-    /** Says what the store answered, or why no answer came. */
+    /** Returns the store's error message, or the reason why no answer came. */
     String message();
 
-    /** The id in the store's last answer, or null if the store has not answered. */
+    /** Returns the request id in the store's last answer, or null if the store has not answered. */
     @Nullable String requestId();
 
-    /** Whether the store has judged the request itself, so that it had no effect. */
+    /**
+     * Returns whether the store has definitely rejected the request, so that it had no effect. That
+     * is the case for a status below 500 other than 429.
+     */
     default boolean judged() {
       return this instanceof Refused<?> refused && refused.status() < 500 && !temporary();
     }
 
-    /** Whether no front end has received the request. */
+    /** Returns whether it is certain that no front end has received the request. */
     default boolean unsent() {
       return this instanceof Unanswered<?> unanswered && unanswered.reason() == Reason.UNREACHABLE;
     }
 
-    /** The reason for status 409, or null if there is none that this version knows. */
+    /**
+     * Returns the reason for status 409, or null if the error has no reason that this version of
+     * the client can read.
+     */
     default @Nullable Refusal refusal() {
       try {
         return this instanceof Refused<?> refused && refused.error().hasNonNull("reason")
@@ -78,7 +84,10 @@ public sealed interface StoreResult<T> {
 
   /** The client received no usable answer, or status 502 or 504 from a proxy. */
   record Unanswered<T>(String frontEnd, Reason reason, IOException cause) implements Failed<T> {
-    /** Carries the answer to an earlier attempt as a suppressed exception of the cause. */
+    /**
+     * Holds the store's error response to an earlier attempt. It is attached to {@code cause} as a
+     * suppressed exception.
+     */
     static final class LastAnswer extends IOException {
       private static final long serialVersionUID = 1L;
 
@@ -108,7 +117,10 @@ public sealed interface StoreResult<T> {
       return why + lastAnswer();
     }
 
-    /** A semicolon and what the store last answered if the request was repeated, or nothing. */
+    /**
+     * Returns a suffix for the error message that quotes the store's answer to an earlier attempt,
+     * beginning with a semicolon. Returns an empty string if there was no such answer.
+     */
     public String lastAnswer() {
       return earlier().map(LastAnswer::getMessage).orElse("");
     }

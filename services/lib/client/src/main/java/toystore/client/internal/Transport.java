@@ -14,9 +14,9 @@ import tools.jackson.databind.JsonNode;
 import toystore.protocol.api.Purchase;
 
 /**
- * Sends each request to one of several front ends, and returns its result as a value. After a
- * request without an answer or with a temporary error, the next request goes to the next front end.
- * Thread-safe.
+ * Sends each request to one of several front ends, and returns its result as a value instead of
+ * throwing. After a request that got no answer or a temporary error, the next request goes to the
+ * next front end. Thread-safe.
  */
 public final class Transport {
   private final ApiHttpClient http;
@@ -74,8 +74,9 @@ public final class Transport {
   }
 
   /**
-   * Asks each front end at most once, beginning with the selected one, until one gives a wanted
-   * answer. Without one, the result is an unwanted answer if there was one, or else a failure.
+   * Asks each front end at most once, beginning with the selected front end, until an answer
+   * satisfies {@code wanted}, and returns that answer. If no answer does, returns another
+   * successful answer if there was any, and otherwise a failure.
    */
   public <T> StoreResult<T> askInTurn(Send send, Decode<T> decode, Predicate<T> wanted)
       throws InterruptedException {
@@ -103,7 +104,8 @@ public final class Transport {
       return new StoreResult.Unanswered<>(frontEnds.get(used), reason(e), e);
     }
     if (response.status() == 502 || response.status() == 504) {
-      // Only a proxy sends these statuses. Its front end may have received the request.
+      // Only a proxy sends these statuses. The front end behind the proxy may have received the
+      // request.
       moveFrom(used);
       return new StoreResult.Unanswered<>(
           frontEnds.get(used),
@@ -141,7 +143,10 @@ public final class Transport {
         : StoreResult.Reason.CONNECTION_LOST;
   }
 
-  /** Whether this side has refused the front end's certificate, and so has sent nothing. */
+  /**
+   * Returns whether this client has rejected the front end's certificate, in which case it has not
+   * sent the request.
+   */
   private static boolean isUntrusted(@Nullable Throwable e) {
     return e != null && (e instanceof CertificateException || isUntrusted(e.getCause()));
   }
@@ -176,8 +181,8 @@ public final class Transport {
    * answer. Use this method only for reads, and for requests with an Idempotency-Key.
    *
    * @param waitForStart whether to retry if no front end accepts a connection
-   * @return the answer. If there is none, the last failure of a request that a front end may have
-   *     received; if there was no such request, the last failure
+   * @return the answer. Without an answer, the failure of the last attempt that may have reached a
+   *     front end. If no attempt can have reached a front end, the failure of the last attempt
    */
   public <T> StoreResult<T> sendUntilAnswered(
       Attempt<T> request, Duration limit, boolean waitForStart) throws InterruptedException {
@@ -200,7 +205,7 @@ public final class Transport {
 
   private record PurchaseBody(String name, long quantity) {}
 
-  /** The JSON body of a purchase request. */
+  /** Returns the JSON body of a purchase request. */
   public static byte[] purchaseBody(String name, long quantity) {
     return ApiJson.write(new PurchaseBody(name, quantity));
   }
@@ -270,8 +275,9 @@ public final class Transport {
       }
       StoreResult.Failed<Purchase> failure = (StoreResult.Failed<Purchase>) result;
       if (!failure.temporary()) {
-        // A front end that did not answer may still be working on the purchase. If the product is
-        // restocked, this purchase succeeds although another front end had no stock for it.
+        // A front end that did not answer an earlier attempt may still be working on it. If the
+        // product is restocked, that attempt can succeed although this attempt was refused for lack
+        // of stock. So the outcome is unknown.
         return lost
                 && failure instanceof StoreResult.Refused<Purchase> refused
                 && refused.status() == 409

@@ -1,4 +1,6 @@
-/** The transport that the client shares with {@code toyctl}. It is no part of the public API. */
+/**
+ * The HTTP transport that the client shares with {@code toyctl}. It is not part of the public API.
+ */
 @NullMarked
 package toystore.client.internal;
 
