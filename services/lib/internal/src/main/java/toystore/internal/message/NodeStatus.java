@@ -114,7 +114,7 @@ public record NodeStatus(
     return withDetails(details.plain());
   }
 
-  /** Whether the node serves requests. */
+  /** Returns whether the node serves requests. */
   public boolean ready() {
     return state.equals("ready");
   }

@@ -1,67 +1,99 @@
 package toystore.internal.stored;
 
 /**
- * The feature levels (docs/internals/design/checkout.md). A store that serves has at least {@link
- * #BASE}. The lower levels only say by which rules a replica applies old entries.
+ * The feature levels (docs/internals/design/checkout.md). The level of a store says which kinds of
+ * log entries it may contain, and by which rules the replicas apply them. A store that serves
+ * requests has at least the level {@link #BASE}. The lower levels matter only when a replica
+ * applies old entries.
  *
  * <p>A replica halts at an entry that it cannot read, so a release that logs anything new needs a
- * level. Add the next number, and make it {@link #NEWEST}. Return it from {@code
- * CheckoutRequest.level}, or let the order leader ask {@code LevelUpgrade.reaches} before it
- * proposes the new entry. For a change of products, wait for it in {@code ProductEditor.edit}. The
- * catalog does not store the level, so its leader must put into the command whatever depends on
- * one.
+ * new level. Add a constant with the next number, and assign it to {@link #NEWEST}. Then make sure
+ * that nothing new is logged before the store has that level:
+ *
+ * <ul>
+ *   <li>For a request about checkouts, return the level from {@code CheckoutRequest.level}.
+ *   <li>For any other entry of the order log, let the order leader check {@code
+ *       LevelUpgrade.reaches} before it proposes the entry.
+ *   <li>For a change of products, wait for the level in {@code ProductEditor.edit}. The catalog
+ *       does not store the level, so its leader must write each decision that depends on the level
+ *       into the logged command.
+ * </ul>
  */
 public final class FeatureLevel {
-  /** Purchases without a customer. The journal has not begun. */
+  /** The store supports only purchases without a customer, and has no journal yet. */
   public static final int NONE = 0;
 
-  /** Checkouts, cancellations, corrections of stock, and tokens and keys in the log. */
+  /**
+   * Adds checkouts, cancellations and corrections of stock. The order log also stores the access
+   * tokens, and each client has its own idempotency keys.
+   */
   public static final int CHECKOUTS = 1;
 
-  /** The journal has an extension without its checkout, and their number is limited. */
+  /**
+   * When a reservation is extended, the journal stores only the new deadline instead of the whole
+   * checkout. The number of extensions of a checkout is limited.
+   */
   public static final int SMALL_EXTENSIONS = 2;
 
   /**
-   * Pools, sale times and queues. A late payment accepts a lower total, and its refusal has a
-   * cause.
+   * Adds pools, sale times and queues. A late payment, which confirms an expired checkout, also
+   * succeeds if the total has fallen. If a late payment is refused, the store records the cause.
    */
   public static final int POOLS = 3;
 
-  /** Tickets, admissions, and refunds of chosen tickets or amounts. */
+  /** Adds tickets, admissions, and refunds of chosen tickets or amounts. */
   public static final int TICKETS = 4;
 
-  /** Descriptions, labels of payments, exchanges and call-offs. */
+  /**
+   * Adds descriptions of products and pools, payment labels such as "cash", exchanges and
+   * call-offs.
+   */
   public static final int SEASONS = 5;
 
-  /** Refunds follow the way in which an order was paid, and can have several parts. */
+  /**
+   * A refund is paid back in the same way as the order was paid. It can have several parts, such as
+   * one from the shop and one from the staff.
+   */
   public static final int PAYMENTS = 6;
 
   /**
-   * A request without its optional fields gets the safe outcome, for stock and for money. A
-   * cancellation refunds the value of its tickets, not their price, and refuses used ones.
+   * A request that omits its optional fields gets the defaults that are safe for stock and for
+   * money. By default, a cancellation refunds the value of its tickets instead of their price, and
+   * is refused for tickets that were already admitted.
    */
   public static final int SAFE_DEFAULTS = 7;
 
   /**
-   * A refill skips the products that have reserved units. A change of a ticket that a restore has
-   * dropped is repeated with its code and its time. An accepted loss is listed like a restore. The
-   * catalog refuses risky set-ups, and gives a new evening a close. Sums are divided in the
-   * smallest unit of the currency, and a refund can have a part by card. An undo can name its
-   * admission.
+   * Adds these rules:
+   *
+   * <ul>
+   *   <li>An automatic restock skips the products that have reserved units.
+   *   <li>If a restore has dropped a change of a ticket, the leader repeats the change with its
+   *       original code and time.
+   *   <li>A loss of data that the operator has accepted appears in the list of restores.
+   *   <li>The catalog refuses risky sale setups, and gives a new evening a default closing time.
+   *   <li>Amounts are divided in multiples of the currency's smallest unit.
+   *   <li>A part of a refund can be paid back by card.
+   *   <li>An undo can specify which admission it undoes.
+   * </ul>
    */
   public static final int SAFE_RESCUES = 8;
 
-  /** The highest level that every running node knows. */
+  /**
+   * The highest level of the previous release. Every running node supports it, even during an
+   * upgrade.
+   */
   public static final int BASE = SAFE_DEFAULTS;
 
-  /** The highest level that this version knows. */
+  /** The highest level that this release supports. */
   public static final int NEWEST = SAFE_RESCUES;
 
   private FeatureLevel() {}
 
   /**
-   * Returns a level that this version knows, and throws for a higher one. A replica that went on
-   * would apply entries by other rules than the rest of its group.
+   * Returns the level if this release supports it, and throws for a higher level. A replica that
+   * continued at an unknown level would apply entries by different rules than the rest of its
+   * group.
    */
   public static int requireKnown(int level) {
     if (level > NEWEST) {

@@ -1,4 +1,7 @@
-/** What logs, H2 files and backups contain. Every later release must read it. */
+/**
+ * The data that Raft logs, H2 files and backups contain. Every later release must be able to read
+ * it.
+ */
 @NullMarked
 package toystore.internal.stored;
 

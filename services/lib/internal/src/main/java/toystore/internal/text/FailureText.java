@@ -92,7 +92,10 @@ public final class FailureText {
         : "the encrypted connection was refused, or a certificate is invalid";
   }
 
-  /** Whether this side has refused the certificate of the other side, and so has sent nothing. */
+  /**
+   * Returns whether the failure occurred because this process rejected the peer's certificate. In
+   * that case, this process has sent no request.
+   */
   public static boolean isRefusedCertificate(Throwable e) {
     return hasCause(e, CertificateException.class);
   }
@@ -115,7 +118,10 @@ public final class FailureText {
     return path == null ? reason(e) : path + ": " + reason(e);
   }
 
-  /** Whether {@link #reason} can tell a user what happened. Otherwise, the program has a defect. */
+  /**
+   * Returns whether {@link #reason} has a specific description for this failure. If it has none,
+   * the failure indicates a defect in the program.
+   */
   public static boolean isExpected(Throwable e) {
     return !reason(e).equals(UNEXPECTED);
   }

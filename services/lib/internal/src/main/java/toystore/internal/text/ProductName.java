@@ -28,8 +28,8 @@ public final class ProductName {
    */
   public static String canonical(String name) {
     String stripped = strip(name);
-    // Do not normalize a name above this length: that could take long, and the name would still be
-    // too long.
+    // Do not normalize a very long name: that could take long, and the result would still exceed
+    // MAX_LENGTH.
     return isNormalized(stripped) || length(stripped) > MAX_LENGTH * MAX_DECOMPOSITION
         ? stripped
         : Normalizer.normalize(stripped, Normalizer.Form.NFC);

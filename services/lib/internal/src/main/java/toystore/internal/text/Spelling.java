@@ -19,7 +19,7 @@ public final class Spelling {
     return nearest(word, names, Math.max(1, Math.min(word.length() / 2, MOST_EDITS)));
   }
 
-  /** Like {@link #nearest(String, Collection)}, with another number of edits. */
+  /** Like {@link #nearest(String, Collection)}, but allows up to {@code mostEdits} edits. */
   public static @Nullable String nearest(String word, Collection<String> names, int mostEdits) {
     String typed = word.toLowerCase(Locale.ROOT);
     long letters = letters(typed);
@@ -41,7 +41,7 @@ public final class Spelling {
     return best;
   }
 
-  /** A set of the letters of a word. Some letters share a bit. */
+  /** Returns the letters of a word as a 64-bit set. Different letters can map to the same bit. */
   private static long letters(String word) {
     long letters = 0;
     for (int i = 0; i < word.length(); i++) {
@@ -51,9 +51,12 @@ public final class Spelling {
   }
 
   /**
-   * The number of edits between the rests of two words (Damerau 1964; optimal string alignment), or
-   * at least {@code tooMany}. The usual table would cost the square of a long name's length, for
-   * each of thousands of names.
+   * Returns the edit distance between {@code a} from the index {@code i} on and {@code b} from the
+   * index {@code j} on (Damerau 1964; optimal string alignment). If the distance is {@code tooMany}
+   * or more, returns some value that is at least {@code tooMany}.
+   *
+   * <p>The search is recursive and stops early. The usual dynamic-programming table would take time
+   * quadratic in the length of a name, for each of thousands of names.
    */
   private static int edits(String a, int i, String b, int j, int tooMany) {
     while (i < a.length() && j < b.length() && a.charAt(i) == b.charAt(j)) {

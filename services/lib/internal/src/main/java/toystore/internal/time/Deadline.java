@@ -18,7 +18,7 @@ public record Deadline(long nanoTime, Duration length) {
     return new Deadline(System.nanoTime() + length.toNanos(), length);
   }
 
-  /** The time until the deadline, or zero if the deadline has passed. */
+  /** Returns the time until the deadline, or zero if the deadline has passed. */
   public Duration left() {
     return Duration.ofNanos(Math.max(0, nanoTime - System.nanoTime()));
   }
@@ -28,15 +28,15 @@ public record Deadline(long nanoTime, Duration length) {
   }
 
   /**
-   * The time limit for a call that must end by the deadline: the remaining time, but at least one
-   * millisecond.
+   * Returns the time limit for a call that must end by the deadline: the remaining time, but at
+   * least one millisecond.
    */
   public Duration timeLimit() {
     Duration left = left();
     return left.compareTo(SHORTEST) < 0 ? SHORTEST : left;
   }
 
-  /** The given time or {@link #timeLimit}, whichever is shorter. */
+  /** Returns the given time or {@link #timeLimit}, whichever is shorter. */
   public Duration atMost(Duration longest) {
     Duration left = timeLimit();
     return left.compareTo(longest) < 0 ? left : longest;
@@ -48,7 +48,7 @@ public record Deadline(long nanoTime, Duration length) {
     Thread.sleep(nanos / 1_000_000, (int) (nanos % 1_000_000));
   }
 
-  /** The length of the operation as messages show it, such as "10 s". */
+  /** Formats the whole time allowed for the operation for use in a message, such as "10 s". */
   public String inWords() {
     long millis = length.toMillis();
     return millis % 1000 == 0 ? millis / 1000 + " s" : millis + " ms";
@@ -59,7 +59,7 @@ public record Deadline(long nanoTime, Duration length) {
    * the deadline.
    *
    * <p>When a virtual thread waits with a time limit, the JVM sets a timer and cancels it, which
-   * costs two thread switches. A purchase waits in four places. Therefore this method waits without
+   * costs two thread switches. Each purchase waits four times. Therefore this method waits without
    * a timer, and a single thread ends all waits whose deadline has passed.
    *
    * @throws TimeoutException if the deadline passes before the future completes; the future itself

@@ -20,7 +20,10 @@ final class OverdueWaits {
 
   private static final long ORIGIN = System.nanoTime();
 
-  /** No wait ends before this time since the origin, so thousands need not be checked each time. */
+  /**
+   * A lower bound of the deadlines of all waits, in nanoseconds since {@link #ORIGIN}. Before this
+   * time, a check can skip looking at the waits, of which there can be thousands.
+   */
   private static final AtomicLong EARLIEST = new AtomicLong(Long.MAX_VALUE);
 
   private static volatile boolean parked;

@@ -28,9 +28,13 @@ import toystore.protocol.api.Refusal;
 /** The order leader's answer to a {@link CheckoutRequest}. */
 public sealed interface CheckoutAnswer extends CborRecord {
   /**
-   * The request has succeeded, now or earlier. This is the checkout at a time of the log.
+   * The request has succeeded, either now or in an earlier attempt.
    *
-   * @param exchanged the cancellation, if the request was an exchange
+   * @param checkout the state of the checkout at the time {@code nowMs}
+   * @param nowMs a time on the clock of the order log, in milliseconds
+   * @param replayed whether an earlier attempt had already succeeded
+   * @param ahead the number of checkouts before this checkout in its queue, if it is waiting
+   * @param exchanged the cancellation of the old tickets, if the request was an exchange
    */
   @CborTag(0)
   record Done(
@@ -44,12 +48,12 @@ public sealed interface CheckoutAnswer extends CborRecord {
       this(checkout, nowMs, replayed, null, null);
     }
 
-    /** What the client sees. */
+    /** Returns the checkout as the API shows it. */
     public Checkout view() {
       return checkout.view(nowMs, ahead);
     }
 
-    /** The answer to a purchase that was decided as a checkout of one line. */
+    /** Converts this answer for a purchase that was decided as a checkout with one line. */
     public PurchaseRequest.Placed placed() {
       long version = checkout.lines().get(0).productVersion();
       return new PurchaseRequest.Placed(
@@ -57,12 +61,12 @@ public sealed interface CheckoutAnswer extends CborRecord {
     }
   }
 
-  /** Units are cancelled or money is given back, now or earlier. */
+  /** The request has cancelled units or refunded money, either now or in an earlier attempt. */
   @CborTag(13)
   record Refunded(
       Cancellation cancellation, BoughtOrder from, RefundRow row, long wallMs, boolean replayed)
       implements CheckoutAnswer {
-    /** What the client sees. */
+    /** Returns the refund as the API shows it. */
     public Refund view() {
       Paid parts = row.parts();
       BigDecimal owed =
@@ -72,8 +76,11 @@ public sealed interface CheckoutAnswer extends CborRecord {
     }
 
     /**
-     * This answer as every front end can read it. Only one that lets the store divide a refund
-     * knows its parts.
+     * Returns this answer without the fields that an older front end could not read.
+     *
+     * @param divided whether the request has let the store divide the refund among its payers. A
+     *     front end that sends such a request can read the parts of the refund, so the answer keeps
+     *     them
      */
     public Refunded shown(boolean divided) {
       RefundRow known = divided ? row : row.with(row.cents(), row.payBack(), row.paidBy(), null);
@@ -83,10 +90,12 @@ public sealed interface CheckoutAnswer extends CborRecord {
   }
 
   /**
-   * The {@link RefundDetails} of a request refuse it.
+   * A cancellation is refused, because its {@link RefundDetails} cannot be fulfilled. For example,
+   * a ticket is already cancelled, or the amount is too high.
    *
-   * @param unit the ticket that is cancelled or was admitted, or 0
-   * @param remainingCents what is left of the order's total
+   * @param unit the number of the ticket that is already cancelled or was admitted; 0 for any other
+   *     reason
+   * @param remainingCents the part of the order's total that has not been refunded yet
    */
   @CborTag(14)
   record NotRefunded(Refusal.Reason reason, int unit, long remainingCents)
@@ -110,7 +119,10 @@ public sealed interface CheckoutAnswer extends CborRecord {
   record PriceChanged(long totalCents, @Added @Nullable Long differenceCents)
       implements CheckoutAnswer {}
 
-  /** The checkout has ended in another way than the request wants. */
+  /**
+   * The request is refused, because the checkout has already ended in a state that conflicts with
+   * it. An example is a confirm of a released checkout.
+   */
   @CborTag(7)
   record Ended(Checkout.State state, @Added Refusal.@Nullable Reason cause)
       implements CheckoutAnswer {
@@ -131,8 +143,9 @@ public sealed interface CheckoutAnswer extends CborRecord {
   record Failed(ApiProblem problem) implements CheckoutAnswer {}
 
   /**
-   * The batch had no room for what this request concerns. At least one request always has. This is
-   * no refusal, because the request may repeat one that had room, and an effect.
+   * The leader has not decided the request, because the data that it concerns did not fit into the
+   * byte budget of the batch. At least one request of each batch always fits. This answer is not a
+   * refusal, because an earlier attempt of the same request may have fitted and taken effect.
    */
   @CborTag(11)
   record NoRoom() implements CheckoutAnswer, UndecidedAnswer {
@@ -143,15 +156,15 @@ public sealed interface CheckoutAnswer extends CborRecord {
   }
 
   /**
-   * A sale time or a queue refuses the request.
+   * The request is refused because the sale is not open, or because of the rules of a queue.
    *
-   * @param name the product or pool that refuses
+   * @param name the product or pool that causes the refusal
    */
   @CborTag(12)
   record Barred(Refusal.Reason reason, String name, @Nullable Long opensAtMs)
       implements CheckoutAnswer {
 
-    /** The error without its reason. */
+    /** Returns the error for the client, without the machine-readable field {@code reason}. */
     public ApiProblem problem() {
       String message =
           switch (reason) {
@@ -174,7 +187,10 @@ public sealed interface CheckoutAnswer extends CborRecord {
     }
   }
 
-  /** This refusal of a purchase without a customer, as the answer to that purchase has it. */
+  /**
+   * Converts this refusal into the form that the answer to a {@link PurchaseRequest} has. This is
+   * needed if a purchase without a customer was decided as a checkout.
+   */
   default PurchaseRequest.Why toPurchase() {
     return switch (this) {
       case OutOfStock lacking -> new PurchaseRequest.Why(lacking.lines(), null, null, null, null);
@@ -186,7 +202,7 @@ public sealed interface CheckoutAnswer extends CborRecord {
     };
   }
 
-  /** The reverse of {@link #toPurchase}. */
+  /** Converts the refusal of a purchase back; the reverse of {@link #toPurchase}. */
   static CheckoutAnswer of(PurchaseRequest.Why why) {
     Refusal.Reason reason = why.reason();
     if (reason != null) {
@@ -197,6 +213,9 @@ public sealed interface CheckoutAnswer extends CborRecord {
         : new OutOfStock(why.lacking());
   }
 
-  /** One answer for each request. A front end skips the fields that the next release adds. */
+  /**
+   * The answers to a batch, one for each request. A front end ignores any fields that a newer
+   * release adds to them.
+   */
   record Batch(List<CheckoutAnswer> answers) implements CborRecord.Lenient {}
 }

@@ -14,7 +14,8 @@ import toystore.protocol.api.Refusal;
  * A purchase that a front end requests from the order leader. A retry of the request has the same
  * order id, so that the purchase happens at most once.
  *
- * @param client whose key has given the order id, if the store has certificates
+ * @param client the name of the client from whose idempotency key the order id was derived. It is
+ *     set only if the store uses certificates
  */
 public record PurchaseRequest(
     UUID orderId, String name, int quantity, @Added @Nullable String client) implements CborRecord {
@@ -53,7 +54,7 @@ public record PurchaseRequest(
    * @param productVersion the version of the product after the catalog reserved stock for this
    *     order
    * @param replayed whether an earlier request with the same order id placed the order
-   * @param proof see {@link OrderProof}; null from an older leader
+   * @param proof see {@link OrderProof}; null if the leader runs an older release
    */
   @CborTag(0)
   public record Placed(
@@ -64,17 +65,20 @@ public record PurchaseRequest(
    * There was not enough stock, so nothing was bought.
    *
    * @param left the number of units that were in stock
-   * @param why the exact refusal for a product with pools or sale times, which older front ends
-   *     skip
+   * @param why the exact cause of the refusal, if the product has pools or sale times. Older front
+   *     ends ignore this field
    */
   @CborTag(1)
   public record OutOfStock(long left, @Added @Nullable Why why) implements Answer {}
 
   /**
-   * Why a basket of one line was refused: for the lines that lack stock if there are any, or else
-   * for a reason, or else with a problem.
+   * The cause for which a purchase was refused, if the leader decided it as a basket with one line.
+   * One of {@code lacking}, {@code reason} and {@code problem} is set.
    *
-   * @param name the product or pool that has the reason
+   * @param lacking the product or the pools that have too few units
+   * @param reason the reason, if a sale time or a queue has caused the refusal
+   * @param name the product or pool to which {@code reason} applies
+   * @param problem any other error
    */
   public record Why(
       List<Refusal.Line> lacking,
@@ -103,7 +107,10 @@ public record PurchaseRequest(
   @CborTag(4)
   public record Undecided(String why) implements Answer, UndecidedAnswer {}
 
-  /** The product has a limit and the purchase has no customer, so nothing was bought. */
+  /**
+   * The product has a limit for each customer, and the purchase has no customer, so nothing was
+   * bought.
+   */
   @CborTag(5)
   public record NeedsCustomer() implements Answer {}
 }

@@ -5,6 +5,9 @@ package toystore.internal.message.purchase;
  * had an effect, so the front end repeats it with the same key.
  */
 public interface UndecidedAnswer {
-  /** The reason, which a client reads if the outcome stays unknown until its deadline. */
+  /**
+   * Returns why the outcome is unknown. The client gets this text if the outcome is still unknown
+   * at the request's deadline.
+   */
   String why();
 }

@@ -1,4 +1,4 @@
-/** A purchase on its way to the order leader, and the answers to it. */
+/** The purchases that front ends send to the order leader, and the leader's answers. */
 @NullMarked
 package toystore.internal.message.purchase;
 

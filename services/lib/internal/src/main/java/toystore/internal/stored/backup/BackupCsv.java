@@ -32,10 +32,10 @@ import toystore.internal.stored.catalog.Stock;
 import toystore.internal.stored.order.LoggedOrder;
 
 /**
- * The CSV files of a backup. Each file has a header line with the names of the columns, which are
- * the fields of a record. An older file may lack the columns of added fields. An unknown column is
- * refused, because a restore would lose it. An empty cell without quotes is null. The setup of a
- * sale are one cell with JSON.
+ * Reads and writes the CSV files of a backup. Each file has a header line with the names of the
+ * columns, which are the fields of a record. An older file may lack the columns of fields that were
+ * added later. An unknown column is refused, because a restore would lose its data. An empty cell
+ * without quotes is null. A sale setup is stored as JSON in one cell.
  *
  * @param <T> the type of a row
  */
@@ -97,14 +97,14 @@ final class BackupCsv<T> {
             });
   }
 
-  /** Closing the writer closes the stream. */
+  /** Opens a writer on the stream. Closing the writer closes the stream. */
   Writer<T> write(OutputStream out) throws IOException {
     var writer =
         MAPPER.writerFor(type).with(schema).without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE);
     return new Writer<>(JacksonCalls.get(() -> writer.writeValues(out)));
   }
 
-  /** Closing the reader closes the stream. */
+  /** Opens a reader on the stream. Closing the reader closes the stream. */
   Reader<T> read(InputStream in) throws IOException {
     var reader = MAPPER.readerFor(type).with(schema);
     return new Reader<>(JacksonCalls.get(() -> reader.<T>readValues(new BoundedLines(in))));

@@ -28,7 +28,10 @@ public final class BackupFiles {
   private static final String SETTINGS = "settings.yaml";
   private static final String README = "README.txt";
 
-  /** A manifest grows by less than 200 bytes for each 100,000 orders or records. */
+  /**
+   * Limits a manifest to 16 MiB when it is read. This is ample, because a manifest grows by less
+   * than 200 bytes for each 100,000 orders or records.
+   */
   private static final BoundedInput MANIFEST_INPUT = new BoundedInput("a manifest", 16);
 
   private final Path directory;
@@ -59,12 +62,12 @@ public final class BackupFiles {
     return new BackupFiles(directory, Json.fromJson(bytes, BackupManifest.class));
   }
 
-  /** A backup whose own manifest is damaged. */
+  /** Opens a backup whose own manifest is damaged, and uses the given manifest instead. */
   public static BackupFiles assuming(Path directory, BackupManifest manifest) {
     return new BackupFiles(directory, manifest);
   }
 
-  /** Whether a directory contains a backup, or a part of one. */
+  /** Returns whether a directory contains a backup, or a part of a backup. */
   public static boolean exist(Path directory) {
     return Stream.of(MANIFEST, ChangesFile.NAME, OrderFileWriter.name(0))
         .anyMatch(name -> Files.exists(directory.resolve(name)));
@@ -93,8 +96,8 @@ public final class BackupFiles {
   }
 
   /**
-   * The products and the pools in the order of listings. No piece is held: each piece is on hand,
-   * reserved or sold.
+   * Returns the products and the pools, in the order in which the API lists them. A backup has no
+   * held units: each unit is on hand, reserved or sold.
    *
    * @throws IOException if the file with the products is missing or damaged
    */
@@ -116,7 +119,7 @@ public final class BackupFiles {
   }
 
   /**
-   * The settings file of the store, or null if the backup has none.
+   * Returns the path of the store's settings file in the backup, or null if the backup has none.
    *
    * @throws IOException if the file is missing or damaged
    */
@@ -136,13 +139,14 @@ public final class BackupFiles {
     return file;
   }
 
-  /** Whether a file with orders or records still has the content that the manifest states. */
+  /** Returns whether a file with orders or records still has the hash that the manifest states. */
   public boolean isIntact(BackupManifest.OrderFile file) throws IOException {
     return hasHash(directory.resolve(file.name()), file.sha256());
   }
 
   /**
-   * Reads and checks the whole journal, passes on each record, and returns what a restore does now.
+   * Reads and checks the whole journal, and passes each record to {@code records}. Returns the
+   * effects that restoring this backup would have at the current time.
    */
   public RestoreEffects restoreEffects(Consumer<JournalRecord> records) throws IOException {
     RestoreEffects.Reader reader = new RestoreEffects.Reader();
@@ -155,7 +159,7 @@ public final class BackupFiles {
     return reader.effects(System.currentTimeMillis());
   }
 
-  /** Whether a file exists and has this SHA-256 hash. */
+  /** Returns whether a file exists and has this SHA-256 hash. */
   public static boolean hasHash(Path path, String sha256) throws IOException {
     return Files.isRegularFile(path) && hashOf(path).equals(sha256);
   }

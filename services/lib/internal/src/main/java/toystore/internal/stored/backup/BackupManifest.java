@@ -16,7 +16,7 @@ import toystore.protocol.api.Added;
  * @param store the name of the store
  * @param journal null if the store had no journal
  * @param settings null in a backup of format 1
- * @param taken null before format 5
+ * @param taken null in a backup of a format before 5
  */
 public record BackupManifest(
     int format,
@@ -29,17 +29,20 @@ public record BackupManifest(
     @Added @Nullable Settings settings,
     @Added @Nullable Taken taken) {
   /**
-   * The version of the format that this program writes. An older release refuses it instead of
-   * restoring a part.
+   * The version of the format that this program writes. An older release refuses a backup with a
+   * newer version, instead of restoring only the part that it understands.
    */
   public static final int FORMAT = 8;
 
-  /** The number of records in the journal. */
+  /** Returns the number of records in the journal. */
   public long records() {
     return journal == null ? 0 : journal.count();
   }
 
-  /** Where the orders and the journal end. */
+  /**
+   * Returns the numbers of orders and of journal records in the backup, with their last running
+   * hashes.
+   */
   public OrderHead head() {
     return new OrderHead(
         orders.logIndex(),
@@ -49,16 +52,20 @@ public record BackupManifest(
         journal == null ? RunningHash.START : journal.hash());
   }
 
-  /** The files of the journal, the oldest first. */
+  /** Returns the files of the journal, oldest first. */
   public List<OrderFile> journalFiles() {
     return journal == null ? List.of() : journal.files();
   }
 
   /**
-   * What a reader must know without the large files.
+   * Facts about the backup that a reader needs, and can get here without opening the large data
+   * files.
    *
-   * @param timeMs a time of the wall clock after everything in the backup
-   * @param lastChange the {@link ProductChangeLine#identity} of the last change, or empty
+   * @param timeMs a wall-clock time that is later than every change in the backup
+   * @param lastChange the {@link ProductChangeLine#identity} of the last change of a product, or
+   *     empty if there is none
+   * @param storeId identifies the store by the hash of its first order or record; null if the
+   *     backup has neither
    */
   public record Taken(long timeMs, String lastChange, @Nullable String storeId) {}
 
@@ -66,10 +73,11 @@ public record BackupManifest(
   public record Settings(String name, String sha256) {}
 
   /**
-   * The first {@code count} records of the journal.
+   * The journal in the backup: the first {@code count} records of the store's journal.
    *
-   * @param name the last file, to which {@code sha256} belongs
+   * @param name the name of the last file
    * @param hash the running hash of the last record
+   * @param sha256 the SHA-256 hash of the last file
    * @param earlier the files before the last one, or null if there are none
    */
   public record Journal(
@@ -78,7 +86,7 @@ public record BackupManifest(
       String hash,
       String sha256,
       @Added @Nullable List<OrderFile> earlier) {
-    /** Describes consecutive files, at least one. */
+    /** Describes a journal that consists of these consecutive files. The list must not be empty. */
     public static Journal of(List<OrderFile> files, String hash) {
       OrderFile last = files.get(files.size() - 1);
       List<OrderFile> earlier = List.copyOf(files.subList(0, files.size() - 1));

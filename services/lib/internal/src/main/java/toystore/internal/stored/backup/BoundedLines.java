@@ -3,9 +3,15 @@ package toystore.internal.stored.backup;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** A text of any length that is refused at a line which could fill the memory of its reader. */
+/**
+ * An input stream that limits the length of each line, so that one huge line cannot exhaust the
+ * reader's memory. The total length is not limited.
+ */
 final class BoundedLines extends InputStream {
-  /** The longest line is a record from a log entry of 8 MiB, which is longer as JSON. */
+  /**
+   * The maximum length of a line. The longest valid line is a journal record from a log entry of 8
+   * MiB, and the record is longer as JSON.
+   */
   private static final int MAX_MEBIBYTES = 32;
 
   private final InputStream in;

@@ -21,7 +21,7 @@ public final class ChangesFile implements Closeable {
   public static final String NAME = "product-changes.csv";
   static final int PAGE_ROWS = 1_000;
 
-  /** Returns the next changes after a number, or none after the last one. */
+  /** Supplies the changes that follow a change number, or an empty list after the last change. */
   @FunctionalInterface
   public interface Pages<E extends Exception> {
     List<ProductChangeLine> after(long number) throws E;
@@ -58,7 +58,7 @@ public final class ChangesFile implements Closeable {
     return new BackupManifest.Changes(NAME, count, BackupFiles.hex(digest));
   }
 
-  /** Returns the next changes, or none after the last one. */
+  /** Returns the next page of changes, or an empty list at the end of the file. */
   public List<ProductChangeLine> nextPage() throws IOException {
     List<ProductChangeLine> page = new ArrayList<>();
     while (page.size() < PAGE_ROWS && rows.hasNext()) {
@@ -67,7 +67,7 @@ public final class ChangesFile implements Closeable {
     return page;
   }
 
-  /** Reads the rest of the file, and fails if a line is no change. */
+  /** Reads the rest of the file, and throws if a line is not a valid change. */
   public void check() throws IOException {
     while (rows.hasNext()) {
       rows.next();

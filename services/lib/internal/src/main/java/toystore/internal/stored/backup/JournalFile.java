@@ -17,7 +17,7 @@ public final class JournalFile implements Closeable {
   private final JournalFileReader lines;
   private final JournalChain chain = new JournalChain();
 
-  /** Opens the file for reading. */
+  /** Checks the SHA-256 hashes of the journal's files, and opens them for reading. */
   public JournalFile(Path directory, BackupManifest.Journal stated) throws IOException {
     this.file = directory.resolve(stated.name());
     this.stated = stated;
@@ -30,7 +30,7 @@ public final class JournalFile implements Closeable {
   }
 
   /**
-   * Returns the next records, or none after the last one.
+   * Returns the next page of records, or an empty list at the end of the journal.
    *
    * @throws IOException if a record is damaged or missing
    */
@@ -50,7 +50,7 @@ public final class JournalFile implements Closeable {
     return page;
   }
 
-  /** Reads and checks the rest of the file, and passes on each record. */
+  /** Reads and checks the rest of the journal, and passes each record to {@code reader}. */
   public void forEach(Consumer<JournalRecord> reader) throws IOException {
     for (List<JournalRecord> page = nextPage(); !page.isEmpty(); page = nextPage()) {
       page.forEach(reader);

@@ -38,7 +38,7 @@ public final class JournalFileReader implements Closeable {
     return line == null ? null : JournalRecord.fromJson(line);
   }
 
-  /** Opens a text that gzip has compressed. */
+  /** Opens a gzip-compressed text file. */
   public static BufferedReader lines(Path file) throws IOException {
     InputStream in = Files.newInputStream(file);
     try {

@@ -18,10 +18,10 @@ public final class OrderChain {
   private String hash;
 
   /**
-   * Begins before an order.
+   * Creates a chain that begins at a given order.
    *
-   * @param first the number of this order
-   * @param hash the running hash of the previous order, in lower-case hex
+   * @param first the number of the first order to check
+   * @param hash the running hash of the order before it, in lower-case hex
    */
   public OrderChain(long first, String hash) {
     this.next = first;
@@ -45,22 +45,22 @@ public final class OrderChain {
     next++;
   }
 
-  /** The running hash that an order must have if it is the next one. */
+  /** Returns the running hash that an order must have if it is the next order. */
   public String hashOf(LoggedOrder order) {
     return order.hashAfter(hasher, hash);
   }
 
-  /** The number that the next order must have. */
+  /** Returns the number that the next order must have. */
   public long next() {
     return next;
   }
 
-  /** The running hash of the last order. */
+  /** Returns the running hash of the last order. */
   public String hash() {
     return hash;
   }
 
-  /** The quantity of each product in the orders that were added, by canonical name. */
+  /** Returns the quantity of each product in the orders that were added, by canonical name. */
   public Map<String, Long> quantities() {
     return Map.copyOf(quantities);
   }

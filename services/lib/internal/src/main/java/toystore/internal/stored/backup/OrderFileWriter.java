@@ -21,7 +21,10 @@ public final class OrderFileWriter implements Closeable {
   private final BackupCsv.Writer<LoggedOrder> rows;
   private long count;
 
-  /** The better levels take several times as long, and save less than a tenth of the space. */
+  /**
+   * A gzip stream with the fastest compression level. The higher levels take several times as long,
+   * and save less than a tenth of the space.
+   */
   public static final class FastGzip extends GZIPOutputStream {
     public FastGzip(OutputStream out) throws IOException {
       super(out, 1 << 16);
@@ -48,13 +51,16 @@ public final class OrderFileWriter implements Closeable {
     }
   }
 
-  /** The name ends with twelve digits, so that the names of the files have the order of numbers. */
+  /**
+   * Returns the name of the file that begins with this order. The number is padded to twelve
+   * digits, so that sorting the files by name sorts them by order number.
+   */
   static String name(long first) {
     String digits = Long.toString(first);
     return "orders-" + "0".repeat(Math.max(0, 12 - digits.length())) + digits + ".csv.gz";
   }
 
-  /** The number of orders that were written. */
+  /** Returns the number of orders that were written. */
   public long count() {
     return count;
   }
@@ -76,7 +82,8 @@ public final class OrderFileWriter implements Closeable {
 
   @Override
   public void close() throws IOException {
-    // On a full disk, a file that stayed open would keep its space after it is deleted.
+    // Close the file even if the last write fails because the disk is full. An open file would keep
+    // its disk space after it is deleted.
     try (file) {
       rows.close();
     }

@@ -11,9 +11,10 @@ import toystore.protocol.api.Added;
 import toystore.protocol.api.RestockPolicy;
 
 /**
- * A line of the file with the changes of products.
+ * One change of a product, as a line of a backup's file {@code product-changes.csv}.
  *
- * @param changeId the id of the request; null in a backup of an older store
+ * @param changeId the id of the request that made the change; null in a backup from an older
+ *     release
  * @param pool true if the change concerns a pool, otherwise null
  */
 public record ProductChangeLine(
@@ -33,7 +34,10 @@ public record ProductChangeLine(
     @Added @Nullable SetupChange terms,
     @Added @Nullable Boolean pool) {
 
-  /** Tells this change from one with the same number in another history. A restore keeps it. */
+  /**
+   * Returns a text that distinguishes this change from a different change that got the same number
+   * after a restore. The text stays the same when this change itself is restored.
+   */
   public String identity() {
     return timeMs + "/" + version;
   }

@@ -5,9 +5,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a call-off gives the buyers of each product.
+ * The seller's choices of what the buyers of each product get in a call-off.
  *
- * @param others the choice for the products that are not named, if there is one
+ * @param named the choices for individual products
+ * @param others the choice for all other products, or null if the seller has made none
  */
 public record CallOffChoices(List<Named> named, @Nullable Choice others) {
   public static final CallOffChoices NONE = new CallOffChoices(List.of(), null);
@@ -15,9 +16,12 @@ public record CallOffChoices(List<Named> named, @Nullable Choice others) {
   public static final int MAX_NAMED = 1_000;
 
   /**
-   * Cancels the tickets, unless one of the fields has a value.
+   * The compensation for the tickets of one product. If neither field is set, the tickets are
+   * cancelled and refunded.
    *
-   * @param eachCents the money for each ticket, which stays valid
+   * @param fairShare whether each ticket is refunded its fair share of the evening that is called
+   *     off
+   * @param eachCents the amount that is refunded for each ticket. The tickets stay valid
    */
   public record Choice(boolean fairShare, @Nullable Long eachCents) {
     public static final Choice CANCEL = new Choice(false, null);
@@ -27,7 +31,7 @@ public record CallOffChoices(List<Named> named, @Nullable Choice others) {
       return new Choice(false, cents);
     }
 
-    /** The name of this choice in the API. */
+    /** Returns the name of this choice in the API. */
     public String word() {
       return fairShare ? "fair_share" : eachCents == null ? "cancel" : "refund";
     }
@@ -35,7 +39,7 @@ public record CallOffChoices(List<Named> named, @Nullable Choice others) {
 
   public record Named(String product, Choice choice) {}
 
-  /** Null if the seller has not chosen. */
+  /** Returns the choice that applies to a product, or null if the seller has made none. */
   public @Nullable Choice of(String product) {
     return named.stream()
         .filter(each -> each.product.equals(product))
@@ -44,7 +48,10 @@ public record CallOffChoices(List<Named> named, @Nullable Choice others) {
         .orElse(others);
   }
 
-  /** Adds the later choices for those products that have none. */
+  /**
+   * Merges these choices with later ones. A later choice applies only to a product that has no
+   * choice yet.
+   */
   public CallOffChoices and(CallOffChoices later) {
     return new CallOffChoices(
         Stream.concat(named.stream(), later.named.stream().filter(each -> of(each.product) == null))

@@ -9,14 +9,17 @@ import toystore.protocol.api.Added;
 import toystore.protocol.api.Payout;
 
 /**
- * Asks the order log to record that an order got all that it is owed.
+ * Asks the order leader to record a payout: staff have paid the buyer all the refunds that were
+ * still owed for an order.
  *
- * @param byCard the cents that went back by card, and not under {@code paidBy}
+ * @param paidBy the label for the method of payment, such as "cash"
+ * @param by the name of the client that has sent the request
+ * @param byCard the cents that were paid back by card. The rest counts under {@code paidBy}
  */
 public record PayoutMessage(
     UUID keyId, long order, String paidBy, @Nullable String by, @Added @Nullable Long byCard)
     implements CborRecord, CheckoutRequest.Keyed {
-  /** A payout that the leader records only if the proof is right. */
+  /** A payout that the leader records only if the proof matches the order. */
   public record Proven(PayoutMessage payout, OrderProof proof) implements CborRecord {}
 
   /** The payout, and whether an earlier request with the same key has made it. */

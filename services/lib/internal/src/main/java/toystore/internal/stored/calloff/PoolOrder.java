@@ -9,13 +9,21 @@ import toystore.internal.stored.checkout.ByteBudget;
 import toystore.internal.text.ProductName;
 
 /**
- * An order that a call-off reaches, with what the leader has found out for it.
+ * An order that is affected by a call-off, with the facts that the leader has looked up for its
+ * refund.
  *
- * @param paidBy null if the shop has the payment
- * @param evenings the pool that is called off, and the other evenings of which the order took units
+ * @param paidBy the label with which staff took the payment, such as "cash"; null if the buyer paid
+ *     the shop
+ * @param evenings the pool that is called off, and the other evenings from which the order took
+ *     seats
  */
 public record PoolOrder(BoughtOrder bought, @Nullable String paidBy, List<Evening> evenings) {
-  /** An evening as the catalog shows it, with those of its shares of which the order took units. */
+  /**
+   * An evening of the order.
+   *
+   * @param calledOff whether the catalog has marked the evening as called off
+   * @param shares the names of the evening's shares from which the order took seats
+   */
   public record Evening(String name, boolean calledOff, List<String> shares) {}
 
   public long number() {
@@ -26,7 +34,10 @@ public record PoolOrder(BoughtOrder bought, @Nullable String paidBy, List<Evenin
     return ProductName.canonical(bought.order().name());
   }
 
-  /** See {@link ByteBudget}. The tickets count too, because purchases wait while they are read. */
+  /**
+   * Returns the size of this order for a {@link ByteBudget}. Each ticket adds to the size, because
+   * a replica must read the tickets to refund the order, and purchases wait meanwhile.
+   */
   public int bytes() {
     return 5 * ByteBudget.FIXED
         + 5 * bought.order().quantity()

@@ -1,4 +1,6 @@
-/** The log entries with which a pool is called off, and cash is paid back. */
+/**
+ * The data in the log entries for call-offs, and for payouts of the money that staff owe to buyers.
+ */
 @NullMarked
 package toystore.internal.stored.calloff;
 

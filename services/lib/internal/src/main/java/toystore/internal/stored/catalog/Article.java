@@ -4,7 +4,10 @@ import static java.util.Objects.requireNonNullElse;
 
 import org.jspecify.annotations.Nullable;
 
-/** A product or a pool with its own stock: a row of the catalog, or the order leader's copy. */
+/**
+ * A product or a pool with its own stock. It is either a row of the catalog, or the order leader's
+ * copy of that row.
+ */
 public interface Article {
   String name();
 
@@ -16,13 +19,13 @@ public interface Article {
 
   boolean retired();
 
-  /** The limit for one customer, or 0 if there is none. */
+  /** Returns the most units that one customer may have, or 0 if there is no limit. */
   long unitsPerCustomer();
 
-  /** Null for a plain product. */
+  /** Returns the sale setup, or null for a product that has none. */
   @Nullable SaleSetup terms();
 
-  /** The setup, also that of a plain product. */
+  /** Returns the sale setup, or {@link SaleSetup#NONE} for a product that has none. */
   default SaleSetup saleSetup() {
     return requireNonNullElse(terms(), SaleSetup.NONE);
   }

@@ -7,8 +7,9 @@ import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.PoolUse;
 
 /**
- * Bounds all products and pools of a store in bytes. A catch-up, a backup and {@code verify} each
- * get them in one answer, of at most 64 MiB.
+ * Estimates and limits the total size of a store's products and pools, in bytes. The limit exists
+ * because a replica that catches up, a backup and {@code toyctl verify} each fetch all products and
+ * pools in one answer, which can have at most 64 MiB.
  */
 public final class CatalogSize {
   public static final long MAX_BYTES = 50_000_000;
@@ -20,9 +21,10 @@ public final class CatalogSize {
   private CatalogSize() {}
 
   /**
-   * About the length of a row in JSON.
+   * Estimates the length of a product or pool in JSON, without its description.
    *
-   * @param uses null for a plain product, and empty for any other row without pools
+   * @param uses the pools that the product uses. It is null for a product without a sale setup, and
+   *     empty for any other row that uses no pools
    */
   public static long of(String name, @Nullable List<PoolUse> uses) {
     long bytes = ROW_BYTES + (long) ofText(name);
@@ -35,7 +37,10 @@ public final class CatalogSize {
     return bytes;
   }
 
-  /** JSON escapes quotation marks, backslashes, and each half of a surrogate pair. */
+  /**
+   * Returns the length of a text in JSON, in bytes. The length includes the escapes for quotation
+   * marks, backslashes, and each half of a surrogate pair.
+   */
   static int ofText(@Nullable String text) {
     int bytes = 0;
     for (int i = 0; text != null && i < text.length(); i++) {
@@ -46,13 +51,16 @@ public final class CatalogSize {
     return bytes;
   }
 
-  /** The length of a new row. */
+  /** Estimates the length of a product or pool that is about to be added. */
   public static long of(String name, boolean pool, @Nullable SetupChange setup) {
     return of(name, usesAfter(pool ? List.of() : null, setup))
         + (setup == null ? 0 : setup.described().bytes());
   }
 
-  /** The parameter of {@link #of(String, List)} after a change of the setup. */
+  /**
+   * Returns the pools that a row uses after a change of its sale setup, in the form that {@link
+   * #of(String, List)} expects.
+   */
   public static @Nullable List<PoolUse> usesAfter(
       @Nullable List<PoolUse> uses, @Nullable SetupChange change) {
     return change == null
@@ -60,7 +68,7 @@ public final class CatalogSize {
         : requireNonNullElse(change.uses(), requireNonNullElse(uses, List.of()));
   }
 
-  /** The length of a row that exists, or 0 for null. */
+  /** Estimates the length of an existing product or pool. Returns 0 for null. */
   public static long of(@Nullable Article row) {
     return row == null
         ? 0
@@ -68,7 +76,7 @@ public final class CatalogSize {
             + row.saleSetup().described().bytes();
   }
 
-  /** Tells a seller why a store cannot have products of this size. */
+  /** Returns the error message for a seller whose products and pools would exceed the limit. */
   public static String refusal(long bytes) {
     return "the products and pools would take %d bytes, and a store can have at most %d, retired ones included; let products use fewer pools, or pools with shorter names, or shorten the titles"
         .formatted(bytes, MAX_BYTES);

@@ -12,13 +12,17 @@ import toystore.internal.text.ProductName;
 import toystore.protocol.api.Added;
 
 /**
- * What people read about a product or pool, and what makes a pool an evening. It touches no stock.
+ * The descriptive fields of a product or pool: the texts that people read, and the fields that make
+ * a pool an evening or a share. None of these fields changes the stock.
  *
- * <p>In a row, null is the default. In a change, null leaves a field as it is, and an empty text or
- * {@link SetupChange#NO_TIME} removes it.
+ * <p>This record describes either a stored row of the catalog, or a change to a row. In a row, null
+ * means the default. In a change, null leaves a field as it is, and an empty text or {@link
+ * SetupChange#NO_TIME} removes the field's value.
  *
+ * @param group the show to which the product or pool belongs
  * @param startsAtMs the beginning of an evening, in milliseconds since 1970
  * @param partOf the evening of which this pool is a share
+ * @param door whether tickets are admitted at this pool
  */
 public record Description(
     @Added @Nullable String title,
@@ -53,27 +57,33 @@ public record Description(
     return canonical;
   }
 
-  /** Whether people are admitted at this pool. */
+  /**
+   * Returns whether tickets are admitted at this pool. By default, every pool except a share has a
+   * door.
+   */
   public boolean hasDoor() {
     return requireNonNullElse(door, partOf == null);
   }
 
-  /** Whether the seller has given a door to a pool that is no evening. See {@link Door}. */
+  /**
+   * Returns whether the seller has explicitly given a door to a pool that is not an evening. This
+   * door admits all tickets of the pool; see {@link Door#FOR_ALL}.
+   */
   public boolean hasDoorForAll() {
     return Boolean.TRUE.equals(door) && startsAtMs == null;
   }
 
-  /** Whether a shop should offer this product. */
+  /** Returns whether a shop should offer this product. */
   public boolean offered() {
     return requireNonNullElse(listed, true);
   }
 
-  /** Whether this change makes a pool the share of an evening. */
+  /** Returns whether this change makes a pool a share of an evening. */
   public boolean joinsEvening() {
     return partOf != null && !partOf.isEmpty();
   }
 
-  /** The description of a row after a change. */
+  /** Returns the description that results from applying a change to this description. */
   public Description after(Description change) {
     return new Description(
         changed(title, change.title, ""),
@@ -88,9 +98,10 @@ public record Description(
     return given == null ? stored : given.equals(removal) ? null : given;
   }
 
-  /** The smallest change that makes this row look like another one. */
+  /** Returns the smallest change that turns this description into the description {@code row}. */
   public Description changeTo(Description row) {
-    // part_of moves only a door that nobody has set.
+    // The default for the door depends on part_of, but an explicit value does not. So the change
+    // must also set the door if part_of differs and either description has an explicit value.
     boolean setsDoor =
         (door == null && row.hasDoorForAll())
             || ((door != null || row.door != null)
@@ -109,9 +120,11 @@ public record Description(
   }
 
   /**
-   * Why a pool cannot have this description after a change, or null.
+   * Checks the rules for shares on this description, which has resulted from {@code change}.
+   * Returns the problem as the rest of a sentence that begins with the pool's name, or null if
+   * there is none.
    *
-   * @param isEvening whether a name is that of an evening that is not retired
+   * @param isEvening tests whether a name belongs to an evening that is not retired
    */
   public @Nullable String shareProblem(Description change, Predicate<String> isEvening) {
     if (partOf != null && startsAtMs != null) {
@@ -126,7 +139,7 @@ public record Description(
         : null;
   }
 
-  /** An upper bound of the length in JSON and in CBOR. */
+  /** Returns an upper bound of this description's length in JSON and in CBOR. */
   public int bytes() {
     return equals(NONE) ? 0 : FIXED_BYTES + ofText(title) + ofText(group) + ofText(partOf);
   }

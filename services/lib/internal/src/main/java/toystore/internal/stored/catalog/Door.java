@@ -4,22 +4,28 @@ import java.util.List;
 import java.util.function.Function;
 import toystore.protocol.api.PoolUse;
 
-/** Which of its tickets a pool admits. */
+/**
+ * The kind of door that a pool has. It says which of the tickets that use the pool are admitted
+ * there.
+ */
 public enum Door {
   /** The pool admits nobody. */
   NONE,
-  /** The pool is unlimited. It admits nobody, and does not count as a pool of the ticket. */
+  /**
+   * The pool has an unlimited quantity. It admits nobody, and is ignored when the doors of a ticket
+   * are determined.
+   */
   UNLIMITED,
   /** The pool is an evening, and admits all its tickets. */
   EVENING,
   /**
    * The pool is an evening that admits nobody, because it has no door or is called off. Its tickets
-   * still have an evening, so no other door opens for them by default.
+   * still count as tickets with an evening, so a {@link #WITHOUT_EVENING} door does not admit them.
    */
   SHUT_EVENING,
-  /** The pool is no evening, and admits all its tickets. */
+  /** The pool is not an evening, and admits all its tickets. */
   FOR_ALL,
-  /** The pool admits only the tickets that have no evening. */
+  /** The pool is not an evening, and admits only those of its tickets that use no evening. */
   WITHOUT_EVENING;
 
   public static Door of(long stocked, SaleSetup pool) {
@@ -36,7 +42,10 @@ public enum Door {
     return described.door() == null && pool.yieldsToEvenings() ? WITHOUT_EVENING : FOR_ALL;
   }
 
-  /** This door while its pool, or the evening of its share, is called off. */
+  /**
+   * Returns the kind that this door has while its pool is called off. The door of a share also has
+   * that kind while the share's evening is called off.
+   */
   public Door calledOff() {
     return isEvening() ? SHUT_EVENING : NONE;
   }
@@ -50,9 +59,12 @@ public enum Door {
   }
 
   /**
-   * Where a ticket gets in, and for how many people.
+   * Returns the doors at which a ticket is admitted, each with the number of people that the ticket
+   * admits there. If the ticket uses no pool, or only unlimited pools, its product is the only door
+   * and admits one person.
    *
    * @param uses the pools from which the ticket took its units
+   * @param doors returns the kind of door of the pool with a given name
    */
   public static List<PoolUse> places(
       String product, List<PoolUse> uses, Function<String, Door> doors) {

@@ -36,8 +36,8 @@ public record Hold(UUID holdId, String name, int quantity, @Nullable UUID orderI
    */
   public record Settled(UUID holdId, long orderNumber) implements CborRecord {
     /**
-     * The number is unknown, because an older version of the store requested the hold without an
-     * order id.
+     * The order number is unknown, because an older version of the store requested the hold without
+     * an order id.
      */
     public static final long UNKNOWN = -1;
   }
@@ -88,8 +88,8 @@ public record Hold(UUID holdId, String name, int quantity, @Nullable UUID orderI
   /**
    * Too few units are on hand.
    *
-   * @param contended whether open holds could cover the shortage, so that the purchase must wait
-   *     for their outcomes
+   * @param contended whether there would be enough units if the open holds were released. The
+   *     purchase must then wait for the outcomes of those holds
    */
   @CborTag(1)
   public record InsufficientStock(long left, @Added boolean contended)
@@ -105,15 +105,21 @@ public record Hold(UUID holdId, String name, int quantity, @Nullable UUID orderI
   @CborTag(3)
   public record AlreadyEnded() implements Answer, CborRecord.Lenient {}
 
-  /** The product has a limit, so only a basket with a customer can have it. */
+  /**
+   * The product has a limit for each customer, so it can be held only as part of a basket that has
+   * a customer.
+   */
   @CborTag(4)
   public record NeedsCustomer() implements Answer, CborRecord.Lenient {}
 
-  /** The product has pools or sale times, so only a basket can have it. */
+  /**
+   * The product has pools or sale times, so the order leader must request it as a basket, and not
+   * with a single hold.
+   */
   @CborTag(5)
   public record NeedsBasket() implements Answer, CborRecord.Lenient {}
 
-  /** The outcomes of holds, as the log of the catalog contains them. */
+  /** The outcomes of holds, in the form in which the catalog's Raft log stores them. */
   public record Outcomes(List<UUID> settled, List<UUID> released) implements CborRecord {
     public static final Outcomes NONE = new Outcomes(List.of(), List.of());
 

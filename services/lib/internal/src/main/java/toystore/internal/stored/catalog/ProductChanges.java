@@ -21,8 +21,8 @@ import toystore.protocol.api.RestockPolicy;
  * repeated request with the same id has no further effect.
  *
  * @param user who requested the changes
- * @param mayOversell the products and pools whose {@link SetupRisks} the user accepts; null for
- *     none
+ * @param mayOversell the names of the products and pools whose {@link SetupRisks} the user accepts;
+ *     null if the user accepts no risks
  */
 public record ProductChanges(
     UUID id, String user, List<Change> changes, @Added @Nullable List<String> mayOversell) {
@@ -32,20 +32,29 @@ public record ProductChanges(
   /** The most changes in one request. */
   public static final int MAX_CHANGES = 1_000;
 
-  /** The id under which the catalog records its automatic restocks. No request has it. */
+  /**
+   * The request id under which the catalog records its automatic restocks. No real request has this
+   * id.
+   */
   public static final UUID AUTOMATIC = new UUID(-1, -1);
 
   public ProductChanges {
     changes = List.copyOf(changes);
   }
 
-  /** Whether a change concerns pools, sale times, a queue or a description. */
+  /**
+   * Returns whether any change adds a pool or changes a sale setup: pools, sale times, a queue or a
+   * description.
+   */
   public boolean haveTerms() {
     return changes.stream()
         .anyMatch(change -> change.action() == Action.ADD_POOL || change.terms() != null);
   }
 
-  /** Whether all changes only add, price, restock or retire products, without optional fields. */
+  /**
+   * Returns whether all changes only add, reprice, restock or retire products, and use no optional
+   * fields.
+   */
   public boolean areBasic() {
     return changes.stream()
         .noneMatch(change ->
@@ -53,8 +62,9 @@ public record ProductChanges(
   }
 
   /**
-   * Whether a repetition under another id would move stock again. A second {@code add} is refused,
-   * unless the request also retires the product.
+   * Returns whether the request needs an idempotency key, because a repetition with a new id would
+   * change the stock a second time. An {@code add} alone needs no key, because adding the same
+   * product again is refused. It does need a key if the request also retires a product.
    */
   public boolean needKey() {
     List<Action> actions = changes.stream().map(Change::action).toList();
@@ -65,7 +75,10 @@ public record ProductChanges(
 
   /** What happens to the product. */
   public enum Action implements Coded {
-    /** Adds a product, or sells a retired product again with only the new quantity on hand. */
+    /**
+     * Adds a product, or puts a retired product on sale again. Only the new quantity is then on
+     * hand.
+     */
     ADD(0),
     /** Changes the price. Purchases in progress keep the old price. */
     PRICE(1),
@@ -73,13 +86,19 @@ public record ProductChanges(
     RESTOCK(2),
     /** Ends the sale of a product. The product stays on record, because orders refer to it. */
     RETIRE(3),
-    /** Sets whether the product refills itself, or its limit for each customer. */
+    /**
+     * Changes a product's settings, such as its automatic restocking or its limit for each
+     * customer.
+     */
     SET(4),
     /** Adds units on hand, or removes some. */
     ADJUST(5),
-    /** Sets the units on hand, unless the product has changed since they were counted. */
+    /**
+     * Sets the units on hand to the result of a stock count, unless the product has changed since
+     * the count.
+     */
     COUNT(6),
-    /** Adds a pool, or uses a retired pool again. */
+    /** Adds a pool, or puts a retired pool into use again. */
     ADD_POOL(7);
 
     private final int code;
@@ -108,12 +127,14 @@ public record ProductChanges(
   }
 
   /**
-   * A change of one product.
+   * A change of one product or pool.
    *
    * @param priceCents the new price; 0 if the action does not set a price
-   * @param quantity the number of additional units; 0 if the action does not change the stock
-   * @param limit the most units for one customer, or 0 for any number; null leaves it as it is
-   * @param terms null unless the change sets pools, sale times, a queue or a description
+   * @param quantity the number of additional units, or the counted units for {@link Action#COUNT};
+   *     0 if the action does not change the stock
+   * @param limit the most units for one customer, or 0 for no limit; null leaves the limit as it is
+   * @param terms the change of the sale setup; null unless the change sets pools, sale times, a
+   *     queue or a description
    */
   public record Change(
       Action action,
@@ -140,17 +161,21 @@ public record ProductChanges(
   }
 
   /**
-   * A change in the record of all changes.
+   * An entry of the products' change history.
    *
-   * @param number the first change has number 0
+   * @param number the position in the change history, beginning with 0
    * @param timeMs when the change was made, in milliseconds since 1970
-   * @param version the own version of the product or pool after the change
+   * @param version the version of the product or pool after the change, without the versions of the
+   *     pools that a product uses
    * @param pool whether the change concerns a pool
    */
   public record Recorded(
       long number, long timeMs, String user, Change change, long version, @Added boolean pool) {}
 
-  /** The form in which the API lists a recorded change, without what the action does not set. */
+  /**
+   * An entry of the change history as the API lists it. The fields that its action does not set are
+   * omitted.
+   */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Listed(
       long number,
@@ -180,9 +205,9 @@ public record ProductChanges(
       @Nullable String partOf,
       @Nullable Boolean door) {
     /**
-     * Lists a change.
+     * Converts a recorded change into the form that the API lists.
      *
-     * @param changeId the id of its request
+     * @param changeId the id of the request that made the change
      */
     public static Listed of(Recorded recorded, UUID changeId) {
       Change change = recorded.change();

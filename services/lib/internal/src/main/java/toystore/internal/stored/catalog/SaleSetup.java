@@ -11,20 +11,25 @@ import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.SaleState;
 
 /**
- * What a row of the catalog has besides price and stock. A plain product has no setup. Stored
- * records call this value {@code terms}.
+ * The sale setup of a product or pool: the pools that it uses, its sale times, its queue and its
+ * description. A <em>plain</em> product has only a price and stock, and no setup. Stored records
+ * call this value {@code terms}.
  *
- * @param pool whether the row is a pool, which never changes
- * @param opensAtMs a time of the wall clock, in milliseconds since 1970
- * @param opened whether the log has decided that the opening has passed; true without an opening
- * @param closed whether the log has decided that the close has passed
- * @param pace the most turns in a minute, or 0 for any number
+ * @param pool whether the row is a pool and not a product. This never changes
+ * @param opensAtMs the wall-clock time at which the sale opens, in milliseconds since 1970
+ * @param opened whether the catalog has logged that the opening time has passed; true if there is
+ *     no opening time
+ * @param closed whether the catalog has logged that the closing time has passed
+ * @param pace the most turns that the queue gives in a minute, or 0 for no limit
  * @param openings how often the pool has gone from upcoming to open while it had a queue
- * @param versionOffset a product's version less its own version and those of its pools; null if it
- *     has never used a pool
- * @param calledOff null unless a call-off has closed the pool, and nobody has opened it since
- * @param yieldsToEvenings whether the pool refuses tickets that have an evening, unless the seller
- *     has given it a door. It is false for the pools that release 2.0.0 and earlier ones added
+ * @param versionOffset the version that clients see for a product is the sum of this offset, the
+ *     product's own version, and the versions of its pools. Null if the product has never used a
+ *     pool
+ * @param calledOff the state of the call-off that has closed the pool; null if there was none, or
+ *     if the pool was opened again afterwards
+ * @param yieldsToEvenings whether the pool by default does not admit tickets that also use an
+ *     evening. The seller can override this by giving the pool a door. It is false for pools that
+ *     were added by release 2.0.0 or earlier
  */
 public record SaleSetup(
     boolean pool,
@@ -48,23 +53,24 @@ public record SaleSetup(
           false, List.of(), null, null, true, false, false, 0, 0, null, null, null, false);
 
   public SaleSetup {
-    // Each of 100,000 products can name several pools, and a node has all of them in memory.
+    // Intern the names of the pools to save memory. Each of 100,000 products can use several pools,
+    // and a node keeps all products in memory.
     uses = uses.stream().map(SaleSetup::withSharedName).toList();
     description = Description.NONE.equals(description) ? null : description;
   }
 
-  /** The description, also if it is empty. */
+  /** Returns the description, or {@link Description#NONE} if there is none. */
   public Description described() {
     return requireNonNullElse(description, Description.NONE);
   }
 
-  @SuppressWarnings("ReferenceEquality") // a use that has the shared text can be shared itself
+  @SuppressWarnings("ReferenceEquality") // keeps a PoolUse whose name is already interned
   private static PoolUse withSharedName(PoolUse use) {
     String shared = use.name().intern();
     return shared == use.name() ? use : new PoolUse(shared, use.quantity());
   }
 
-  /** The state of this row alone, without that of its pools. */
+  /** Returns the sale state of this product or pool itself, ignoring the pools that it uses. */
   public SaleState state() {
     return closed ? SaleState.CLOSED : opened ? SaleState.OPEN : SaleState.UPCOMING;
   }

@@ -10,7 +10,7 @@ import toystore.protocol.api.ProductChange;
 /** Reads and writes the times at which a sale opens and closes. */
 public final class SaleTimes {
 
-  /** The text that removes a time. */
+  /** The text that a request sends instead of a time, to remove the stored time. */
   public static final String NONE = ProductChange.NO_TIME;
 
   private static final Instant END = Instant.parse("9999-12-31T23:59:59.999Z");
@@ -42,7 +42,10 @@ public final class SaleTimes {
     return time.plusNanos(999_999).toEpochMilli();
   }
 
-  /** A time in UTC, {@link #NONE} for {@link SetupChange#NO_TIME}, or null for null. */
+  /**
+   * Formats a time in UTC. Returns {@link #NONE} for {@link SetupChange#NO_TIME}, and null for
+   * null.
+   */
   public static @Nullable String format(@Nullable Long timeMs) {
     return timeMs == null
         ? null

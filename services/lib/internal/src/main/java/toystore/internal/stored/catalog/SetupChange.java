@@ -10,7 +10,7 @@ import toystore.protocol.api.Added;
 import toystore.protocol.api.PoolUse;
 
 /**
- * New values for {@link SaleSetup}. Each field that is null stays as it is.
+ * A change of a {@link SaleSetup}. A field that is null leaves the stored value as it is.
  *
  * @param opensAtMs milliseconds since 1970, or {@link #NO_TIME}
  */
@@ -23,22 +23,25 @@ public record SetupChange(
     @Added @Nullable Description description)
     implements CborRecord {
 
-  /** Removes a time. */
+  /** The value of a time field that removes the stored time. */
   public static final long NO_TIME = -1;
 
   public static final int MAX_PACE = 1_000_000;
 
-  /** An evening sells for this long after its beginning, unless the seller gives another close. */
+  /**
+   * How long after its beginning the sale of an evening closes, unless the seller sets another
+   * closing time.
+   */
   private static final long EVENING_MS = Duration.ofHours(24).toMillis();
 
-  /** Changes nothing. */
+  /** The change that leaves every field as it is. */
   public static final SetupChange NONE = new SetupChange(null, null, null, null, null);
 
   public SetupChange {
     description = Description.NONE.equals(description) ? null : description;
   }
 
-  /** A change that leaves the description as it is. */
+  /** Creates a change that leaves the description as it is. */
   public SetupChange(
       @Nullable List<PoolUse> uses,
       @Nullable Long opensAtMs,
@@ -48,7 +51,7 @@ public record SetupChange(
     this(uses, opensAtMs, closesAtMs, queue, pace, null);
   }
 
-  /** The description, also if it is empty. */
+  /** Returns the change of the description, or {@link Description#NONE} if there is none. */
   public Description described() {
     return requireNonNullElse(description, Description.NONE);
   }
@@ -58,11 +61,15 @@ public record SetupChange(
   }
 
   /**
-   * This change with a close, if it makes or moves an evening and names no close. A close that the
-   * seller has chosen stays, unless the evening is brought forward to more than a day before it.
+   * Adds the default closing time, 24 hours after the beginning, if this change sets a new
+   * beginning for an evening but no closing time.
+   *
+   * <p>A stored closing time that the seller has chosen is kept. The exception is an evening that
+   * moves to an earlier time, so that the stored closing time would be more than 24 hours after the
+   * new beginning.
    *
    * @param storedStartMs the pool's beginning before the change, or null
-   * @param storedCloseMs its close before the change, or null
+   * @param storedCloseMs the pool's closing time before the change, or null
    */
   public SetupChange withDefaultClose(@Nullable Long storedStartMs, @Nullable Long storedCloseMs) {
     Long startMs = described().startsAtMs();

@@ -12,8 +12,9 @@ import toystore.internal.text.ProductName;
 import toystore.protocol.api.PoolUse;
 
 /**
- * The fields of a {@link SetupChange}, in the order of a product file's columns. The API, product
- * files, the output of commands and the history take each field's name, kind and owner from here.
+ * The fields of a {@link SetupChange}, in the order of the columns of a product file. Each constant
+ * defines the field's name, its type, and whether products or pools have it. The API, product
+ * files, the output of commands and the products' change history all use these definitions.
  */
 public enum SetupField {
   USES(Kind.USES, Owner.PRODUCT, PoolUse.MAX_POOLS, SetupChange::uses),
@@ -28,7 +29,10 @@ public enum SetupField {
   PART_OF(Kind.TEXT, Owner.POOL, ProductName.MAX_LENGTH, setup -> setup.described().partOf()),
   DOOR(Kind.FLAG, Owner.POOL, 0, setup -> setup.described().door());
 
-  /** The values are a list of {@link PoolUse}, a Long, a Boolean, an Integer, and a String. */
+  /**
+   * The type of a field. In the order of the constants, the Java types of the values are a list of
+   * {@link PoolUse}, Long, Boolean, Integer and String.
+   */
   public enum Kind {
     USES,
     TIME,
@@ -57,8 +61,11 @@ public enum SetupField {
     this.value = value;
   }
 
-  /** Builds a change from the value of each field, which is null if the change leaves it alone. */
-  @SuppressWarnings("unchecked") // see Kind
+  /**
+   * Builds a change from the value of each field. {@code values} returns null for a field that the
+   * change does not set.
+   */
+  @SuppressWarnings("unchecked") // each value has the Java type of its Kind
   public static SetupChange read(Function<SetupField, @Nullable Object> values) {
     return new SetupChange(
         (List<PoolUse>) values.apply(USES),
@@ -75,7 +82,7 @@ public enum SetupField {
             (Boolean) values.apply(DOOR)));
   }
 
-  /** The fields that a change sets, with their values. */
+  /** Returns the fields that a change sets, with their values. */
   public static Map<SetupField, Object> givenIn(SetupChange setup) {
     Map<SetupField, Object> given = new EnumMap<>(SetupField.class);
     for (SetupField field : values()) {
@@ -87,7 +94,7 @@ public enum SetupField {
     return given;
   }
 
-  /** The names of the fields that meet a condition. */
+  /** Returns the names of the fields that meet a condition. */
   public static List<String> names(Predicate<SetupField> wanted) {
     return Stream.of(values()).filter(wanted).map(SetupField::toString).toList();
   }
@@ -100,22 +107,31 @@ public enum SetupField {
     return kind;
   }
 
-  /** The largest number, length of a text, or length of a list. */
+  /**
+   * Returns the field's upper limit: the largest value of a number, or the largest length of a text
+   * or a list.
+   */
   public int most() {
     return most;
   }
 
-  /** Whether a pool has this field, or else whether a product has it. */
+  /**
+   * Returns whether pools have this field if {@code pool} is true, and otherwise whether products
+   * have it.
+   */
   public boolean fits(boolean pool) {
     return owner != (pool ? Owner.PRODUCT : Owner.POOL);
   }
 
-  /** Whether this field belongs to the {@link Description}. */
+  /** Returns whether this field belongs to the {@link Description}. */
   public boolean describes() {
     return compareTo(TITLE) >= 0;
   }
 
-  /** Whether a new value can bring one of the {@link SetupRisks}, or a default close. */
+  /**
+   * Returns whether a change of this field can cause one of the {@link SetupRisks}, or can give an
+   * evening its default closing time.
+   */
   public boolean isJudged() {
     return switch (this) {
       case USES, LISTED, STARTS_AT, PART_OF, DOOR -> true;
@@ -123,7 +139,7 @@ public enum SetupField {
     };
   }
 
-  /** The name in the API and in product files. */
+  /** Returns the name of the field in the API and in product files. */
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT);

@@ -18,18 +18,18 @@ import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.PoolUse;
 
 /**
- * Judges a whole set-up of products and pools: can it oversell, or admit a ticket twice? The
- * catalog refuses a request that brings a new risk. {@code toyctl} asks this class before an
- * import, so that the import does not stop in the middle.
+ * Finds the risks in the sale setups of products and pools: ways in which the store could oversell,
+ * or admit a ticket twice. The catalog refuses a request that introduces a new risk. {@code toyctl}
+ * runs the same check before an import, so that the import does not fail halfway.
  *
- * <p>Replicas run these rules while they apply an entry, so a change of a rule needs a feature
- * level.
+ * <p>Replicas run these rules while they apply a log entry, so a change of a rule needs a new
+ * feature level.
  */
 public final class SetupRisks {
   /**
-   * What is wrong with a product or pool.
+   * A risk of one product or pool.
    *
-   * @param fact continues the sentence that the name begins
+   * @param fact the description of the risk, as the rest of a sentence that begins with the name
    * @param acceptable whether a seller may accept the risk with {@code allow_oversell}
    */
   public record Risk(String name, String fact, boolean acceptable) {
@@ -52,11 +52,13 @@ public final class SetupRisks {
   private final Map<String, List<Stock>> publicShares = new HashMap<>();
 
   /**
-   * Judges one state of the catalog. All replicas must give the rows in the same order.
+   * Creates a checker for one state of the catalog. The functions must return the rows in the same
+   * order on all replicas.
    *
-   * @param rows gives the product or pool with a name
-   * @param users gives the products on sale that use a pool
-   * @param shares gives the shares of an evening, also the retired ones, whose tickets stay valid
+   * @param rows returns the product or pool with a given name, or null
+   * @param users returns the products that use a given pool and are not retired
+   * @param shares returns the shares of a given evening. These include retired shares, because
+   *     their tickets stay valid
    */
   public SetupRisks(
       Function<String, @Nullable Stock> rows,
@@ -67,7 +69,7 @@ public final class SetupRisks {
     this.shares = shares;
   }
 
-  /** Judges a catalog that has exactly these rows. */
+  /** Creates a checker for a catalog that has exactly these rows. */
   public static SetupRisks among(Collection<Stock> all) {
     Map<String, Stock> byName = new HashMap<>();
     Map<String, List<Stock>> users = new HashMap<>();
@@ -89,8 +91,9 @@ public final class SetupRisks {
   }
 
   /**
-   * The risks that changes of the named rows have brought since an earlier state. A risk that was
-   * stored before stops no other change of its row.
+   * Returns the risks that were introduced by changing the named products and pools since the state
+   * {@code before}. A risk that already existed in that state is not returned, so it does not block
+   * other changes of the same row.
    */
   public List<Risk> since(SetupRisks before, Collection<String> changed) {
     Set<Risk> risks = new LinkedHashSet<>();
@@ -113,7 +116,9 @@ public final class SetupRisks {
     return List.copyOf(risks);
   }
 
-  /** Whether the change of a pool can bring a risk for its products. */
+  /**
+   * Returns whether the change of a pool can introduce a risk for the products that use the pool.
+   */
   public static boolean concernsUsers(Stock old, Stock pool) {
     return door(old) != door(pool) || !Objects.equals(partOf(old), partOf(pool));
   }
@@ -125,7 +130,7 @@ public final class SetupRisks {
         : now.stream().filter(risk -> !before.of(name).contains(risk)).toList();
   }
 
-  /** The risks that a product or pool has as it stands. */
+  /** Returns the risks that a product or pool has in this state of the catalog. */
   public List<Risk> of(String name) {
     Stock row = rows.apply(name);
     if (row == null || row.retired()) {
@@ -134,7 +139,7 @@ public final class SetupRisks {
     return row.saleSetup().pool() ? ofPool(row) : ofProduct(row);
   }
 
-  /** The risks of the products on sale that use a pool. */
+  /** Returns the risks of the products that use a pool and are not retired. */
   public List<Risk> ofUsers(String pool) {
     return users.apply(pool).flatMap(user -> ofProduct(user).stream()).toList();
   }
@@ -199,7 +204,11 @@ public final class SetupRisks {
     return risks;
   }
 
-  /** A pool counts a unit when it is sold, and never later. A retired pool sells nothing. */
+  /**
+   * Returns the risks of changing the pools that a product uses. A pool counts a unit only at the
+   * time of the sale, so it does not account for sales that the product made before the change.
+   * Retired pools are ignored, because they sell nothing.
+   */
   private List<Risk> ofNewUses(SetupRisks before, Stock old, Stock product) {
     List<PoolUse> from = uses(old).stream().filter(use -> before.isOnSale(use.name())).toList();
     List<PoolUse> to =
@@ -237,7 +246,8 @@ public final class SetupRisks {
               pool.name(),
               "cannot change between unlimited and a number; add another pool, and let the products use it"));
     }
-    // The products on sale are judged by their uses, but nobody knows those of former products.
+    // The products that use the pool today are checked separately. The remaining units were taken
+    // by former products. Their other pools are unknown, so the checks below assume the worst.
     long former = concernsUsers(old, pool) ? takenByFormerProducts(old) : 0;
     String evening = partOf(pool);
     if (former > 0 && evening != null && !evening.equals(partOf(old))) {
@@ -263,7 +273,10 @@ public final class SetupRisks {
         - users.apply(pool.name()).mapToLong(user -> taken(user) * places(user, pool.name())).sum();
   }
 
-  /** If a pool admits, one of these pools that admits on the same evening too, or else null. */
+  /**
+   * Returns another pool from {@code pools} that admits tickets on the same evening as {@code
+   * pool}. Returns null if there is none, or if {@code pool} itself admits nobody.
+   */
   private static @Nullable Stock otherDoor(Stock pool, Stream<Stock> pools) {
     return pools
         .filter(other -> door(pool).admits() && door(other).admits())
@@ -281,10 +294,14 @@ public final class SetupRisks {
   }
 
   /**
-   * The shares of an evening that stand for its public places, so that the rest is held back for
-   * guests. No field marks such a share. It has the name or the title that the box office gives it,
-   * or it leaves exactly as many places as the guests have tickets. Shares that together fill the
-   * evening are its sections, such as stalls and balcony, and hold nothing back.
+   * Returns the public shares of an evening. A public share limits the seats that the public can
+   * buy, so that the remaining seats are held back for guests.
+   *
+   * <p>No field marks a share as public, so this method infers it. A share is public if it has the
+   * name or the title that the box office gives to public shares. It is also public if the
+   * evening's seats outside the share equal the number of guest tickets. This second rule does not
+   * apply if the shares add up to the whole evening: they are then sections, such as stalls and
+   * balcony, and hold nothing back.
    */
   public List<Stock> publicShares(Stock evening) {
     return publicShares.computeIfAbsent(
@@ -303,7 +320,10 @@ public final class SetupRisks {
         || (!areSections && heldBack > 0 && heldBack == guestTickets(evening));
   }
 
-  /** The number of an evening's free tickets for guests, as the box office makes them. */
+  /**
+   * Returns the number of guest tickets for an evening. The box office creates guest tickets as a
+   * product that is unlisted, is free, and uses only that evening.
+   */
   public long guestTickets(Stock evening) {
     return users
         .apply(evening.name())
@@ -334,12 +354,12 @@ public final class SetupRisks {
     return pool.saleSetup().described().partOf();
   }
 
-  /** The evening of a share. Any other pool stands for itself. */
+  /** Returns the name of a share's evening, or the pool's own name if the pool is not a share. */
   private static String eveningOf(Stock pool) {
     return requireNonNullElse(partOf(pool), pool.name());
   }
 
-  /** The units that are held, reserved or sold. */
+  /** Returns the number of units that are held, reserved or sold. */
   private static long taken(Stock row) {
     return row.stocked() - row.onHand();
   }

@@ -9,17 +9,19 @@ import toystore.protocol.api.Added;
 import toystore.protocol.api.RestockPolicy;
 
 /**
- * The own stock of one product or pool, in units. The catalog keeps {@code stocked = onHand + held
- * + reserved + sold} at all times.
+ * The stock of one product or pool, in units. For a product, the stock of its pools is not
+ * considered. The catalog keeps {@code stocked = onHand + held + reserved + sold} at all times.
  *
  * @param stocked all units that were ever added to the stock
  * @param onHand the units that can be bought
- * @param held the units that open holds (reservations) reserve
+ * @param held the units that open holds have set aside
  * @param version the version of the product, which increases by one with each change that clients
  *     can see
  * @param retired whether the product is no longer sold
- * @param shortfall the stocked units that a restored catalog had to assume
+ * @param shortfall the units that buyers have in excess of the recorded stock, which can happen
+ *     after the catalog was restored from older files. They are included in {@code stocked}
  * @param limit the most units for one customer
+ * @param terms the sale setup, or null if the product has none
  */
 public record Stock(
     String name,
@@ -42,7 +44,11 @@ public record Stock(
     return requireNonNullElse(limit, 0L);
   }
 
-  /** Whether both rows are equal but for what a backup works out from orders and records. */
+  /**
+   * Returns whether both rows are equal except for the fields that sales change: the version, and
+   * the units on hand, held, reserved and sold. A backup derives those fields from the orders and
+   * the journal.
+   */
   public boolean differsOnlyBySales(Stock other) {
     return name.equals(other.name)
         && priceCents == other.priceCents
@@ -54,7 +60,7 @@ public record Stock(
         && Objects.equals(terms, other.terms);
   }
 
-  /** The units of reserved checkouts. */
+  /** Returns the units of reserved checkouts. */
   public long reservedUnits() {
     return requireNonNullElse(reserved, 0L);
   }
@@ -62,15 +68,15 @@ public record Stock(
   /** The stock of all products after the catalog applied the log entry at one index. */
   public record Report(long appliedIndex, List<Stock> stock, @Added @Nullable Long followed) {
 
-    /** The number of records of the journal that this stock reflects. */
+    /** Returns the number of journal records that the catalog had applied to this stock. */
     public long records() {
       return requireNonNullElse(followed, 0L);
     }
   }
 
   /**
-   * The answer to a request for a fence: the index of a log entry at which every catalog replica
-   * records its stock and its holds.
+   * The answer to a request for a fence. A fence is a log entry at which every catalog replica
+   * records its stock and its holds, so that the replicas can be compared.
    */
   public record Fence(long index) {}
 

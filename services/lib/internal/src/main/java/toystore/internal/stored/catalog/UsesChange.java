@@ -11,7 +11,10 @@ import toystore.protocol.api.PoolUse;
  * @param taken the units of the product that are held, reserved or sold
  */
 public record UsesChange(List<PoolUse> from, List<PoolUse> to, long taken) {
-  /** How the change could let a pool oversell, or null. It continues the name of the product. */
+  /**
+   * Describes how this change could let a pool oversell, or returns null if it cannot. The text is
+   * the rest of a sentence that begins with the product's name.
+   */
   public @Nullable String risk() {
     List<String> risks = new ArrayList<>();
     for (PoolUse use : from) {
@@ -33,7 +36,10 @@ public record UsesChange(List<PoolUse> from, List<PoolUse> to, long taken) {
         : "could oversell, because it would " + String.join(" and ", risks);
   }
 
-  /** The units that one unit of a product takes of a pool. */
+  /**
+   * Returns how many units of a pool one unit of a product takes, given the pools that the product
+   * uses.
+   */
   public static int places(List<PoolUse> uses, String pool) {
     return uses.stream().filter(use -> use.name().equals(pool)).mapToInt(PoolUse::quantity).sum();
   }

@@ -11,12 +11,16 @@ import toystore.protocol.api.Basket;
 import toystore.protocol.api.PoolUse;
 
 /**
- * An order with its customer, if it has one.
+ * An order with the facts about its sale that a cancellation needs.
  *
+ * @param customer the customer, or null if the order has none
  * @param uses the pools from which the order has taken units
- * @param paidBy only for an exchange, and beside {@code paid}: the label of the order
- * @param paid who took the total when the order was placed; null if the refund ignores this
- * @param unitCents the smallest unit of the leader's currency; null if that is a cent
+ * @param paidBy the order's payment label ({@link PaidBy}). It is set only for an exchange, or
+ *     together with {@code paid}
+ * @param paid who received the order's total when the order was placed; null if the refund is not
+ *     divided by who received the money
+ * @param unitCents the smallest unit of the currency that is configured on the leader, in cents;
+ *     null if that unit is one cent
  */
 public record BoughtOrder(
     OrdersSince.Sale order,
@@ -42,12 +46,18 @@ public record BoughtOrder(
     return new BoughtOrder(order, customer, uses, paidBy, paid, cents == 1 ? null : cents);
   }
 
-  /** The number of cents of which each part is a multiple when the store divides a sum. */
+  /**
+   * Returns the smallest unit of the currency, in cents. When the store divides an amount, each
+   * part is a multiple of this unit.
+   */
   public int unit() {
     return requireNonNullElse(unitCents, 1);
   }
 
-  /** What this many tickets have taken of the product and of each pool. */
+  /**
+   * Returns the units of the product and of each pool that this many tickets of the order have
+   * taken.
+   */
   public List<Basket.Line> unitsOf(int tickets) {
     List<Basket.Line> units = new ArrayList<>(List.of(new Basket.Line(order.name(), tickets)));
     if (uses != null) {

@@ -3,23 +3,27 @@ package toystore.internal.stored.checkout;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds a batch or a page in bytes. The first item always fits. The largest basket has about 600
- * kB, so it fits into one message together with a full budget.
+ * Limits the size of a batch or a page in bytes. The first item is always accepted, whatever its
+ * size. The largest item is a basket of about 600 kB, which still fits into one message together
+ * with {@link #BYTES} more bytes.
  */
 public final class ByteBudget {
   public static final int BYTES = 256 << 10;
 
-  /** An upper bound of a record or request without its texts. */
+  /** An upper bound of the encoded size of a record or request, without its strings. */
   public static final int FIXED = 200;
 
   private long used;
 
-  /** An upper bound of the encoding of a text, together with the numbers of its line. */
+  /**
+   * Returns an upper bound of the encoded size of a string. The bound includes room for the numbers
+   * that accompany a name in a basket's line, such as quantity and price.
+   */
   public static int of(@Nullable String text) {
     return text == null ? 0 : 40 + 3 * text.length();
   }
 
-  /** Counts an item if it fits, and returns whether it does. */
+  /** Adds an item of this size to the used bytes if it fits, and returns whether it fits. */
   public boolean admits(int bytes) {
     boolean fits = used == 0 || used + bytes <= BYTES;
     used += fits ? bytes : 0;

@@ -7,7 +7,10 @@ import toystore.internal.codec.CborValue;
 import toystore.internal.codec.CborWriter;
 import toystore.internal.codec.RunningHash;
 
-/** The ids that checkouts derive from other values. Stored data depends on each formula. */
+/**
+ * Derives the ids of checkouts and of their holds from other values. No formula may change, because
+ * stored data depends on each of them.
+ */
 public final class CheckoutIds {
   private static final long NUMBER_BITS = (1L << 40) - 1;
   private static final long VERSION_BITS = 0xf000;
@@ -15,8 +18,9 @@ public final class CheckoutIds {
   private CheckoutIds() {}
 
   /**
-   * The id of a checkout: 88 random bits, and the number of its first record masked with some of
-   * them. So a checkout is found without an index of random keys.
+   * Builds the id of a checkout from 88 random bits and the number of the checkout's first journal
+   * record. The number is XORed with a mask that is derived from the random bits. The id thus leads
+   * directly to the record, so the store needs no index of random ids.
    */
   public static UUID checkout(UUID random, long number) {
     long high = random.getMostSignificantBits();
@@ -26,7 +30,10 @@ public final class CheckoutIds {
             | ((number ^ mask(random)) & NUMBER_BITS));
   }
 
-  /** The number that {@link #checkout} has put into an id. */
+  /**
+   * Extracts the number of a checkout's first journal record from its id; the reverse of {@link
+   * #checkout}.
+   */
   public static long number(UUID checkout) {
     return (checkout.getLeastSignificantBits() ^ mask(checkout)) & NUMBER_BITS;
   }
@@ -35,13 +42,13 @@ public final class CheckoutIds {
     return (id.getMostSignificantBits() * 0x9e3779b97f4a7c15L) >>> 24;
   }
 
-  /** The id of the hold of one line of a basket. */
+  /** Returns the id of the hold for the line at this index of a basket. */
   public static UUID line(UUID basketHold, int index) {
     return new UUID(
         basketHold.getMostSignificantBits(), basketHold.getLeastSignificantBits() ^ index);
   }
 
-  /** Whether a hold belongs to one of the lines of a basket. */
+  /** Returns whether {@code hold} is the hold of one of the lines of a basket. */
   public static boolean isLine(UUID hold, UUID basketHold, int lines) {
     return hold.getMostSignificantBits() == basketHold.getMostSignificantBits()
         && Long.compareUnsigned(
@@ -49,17 +56,23 @@ public final class CheckoutIds {
             < 0;
   }
 
-  /** The form in which an order of the journal names its hold: with the UUID version 8. */
+  /**
+   * Converts a hold id into the form that is stored in an order which a journal record places. This
+   * form has the UUID version 8, by which such orders are recognised.
+   */
   public static UUID inOrder(UUID hold) {
     return withVersion(hold, 8);
   }
 
-  /** Whether a record of the journal has placed the order with this hold id. */
+  /** Returns whether the order with this hold id was placed by a journal record. */
   public static boolean isFromJournal(UUID holdOfOrder) {
     return holdOfOrder.version() == 8 && holdOfOrder.variant() == 2;
   }
 
-  /** The id under which the catalog knows the hold of an order. */
+  /**
+   * Converts the hold id in an order into the id that the catalog uses; the reverse of {@link
+   * #inOrder}.
+   */
   public static UUID inCatalog(UUID holdOfOrder) {
     return isFromJournal(holdOfOrder) ? withVersion(holdOfOrder, 7) : holdOfOrder;
   }
@@ -70,12 +83,12 @@ public final class CheckoutIds {
         id.getLeastSignificantBits());
   }
 
-  /** An id that only these texts, in this order, lead to. */
+  /** Derives an id by hashing these texts in this order. */
   public static UUID of(String... texts) {
     return digest(out -> Stream.of(texts).forEach(out::text));
   }
 
-  /** An id that only this value leads to. */
+  /** Derives an id by hashing the encoding of a value. */
   public static UUID digest(CborValue value) {
     ByteBuffer hash =
         ByteBuffer.wrap(

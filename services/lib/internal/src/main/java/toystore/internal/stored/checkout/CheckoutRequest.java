@@ -12,16 +12,19 @@ import toystore.protocol.api.Added;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Refund;
 
-/** A write that a front end passes to the order leader. Each can be repeated safely. */
+/** A write that a front end passes to the order leader. Each request is safe to repeat. */
 public sealed interface CheckoutRequest extends CborRecord {
-  /** See {@link ByteBudget}. */
+  /** Returns the size of this request for a {@link ByteBudget}. */
   default int bytes() {
     return ByteBudget.FIXED;
   }
 
   /**
-   * The id that a request shares with its repetitions, or null if it can never succeed after a
-   * refusal. A confirm can, if it was refused because its checkout still waited.
+   * Returns the id that this request has in common with its repetitions. The leader remembers a
+   * refusal under this id, so that a delayed earlier attempt cannot succeed after the refusal.
+   *
+   * <p>Returns null for a request that can never succeed after it was refused. A confirm does need
+   * an id: it is refused while its checkout waits in a queue, and can succeed later.
    */
   default @Nullable UUID repetitionId() {
     if (this instanceof Keyed keyed) {
@@ -30,12 +33,15 @@ public sealed interface CheckoutRequest extends CborRecord {
     return this instanceof Confirm confirm ? confirm.checkout() : null;
   }
 
-  /** The {@link FeatureLevel} that the store must have for this request. */
+  /** Returns the {@link FeatureLevel} that the store must have for this request. */
   default int level() {
     return FeatureLevel.BASE;
   }
 
-  /** A request that only its id tells from an equal one. */
+  /**
+   * A request with an id from an idempotency key. Only this id distinguishes a repetition from a
+   * new request with the same content.
+   */
   interface Keyed extends CborValue {
     UUID keyId();
 
@@ -43,13 +49,16 @@ public sealed interface CheckoutRequest extends CborRecord {
       return new RequestKey(keyId(), CheckoutIds.digest(this));
     }
 
-    /** Whether this is the request that a record has stored under this key. */
+    /**
+     * Returns whether this request is a repetition of the request that a journal record has stored
+     * as {@code first}.
+     */
     default boolean repeats(@Nullable RequestKey first) {
       return key().equals(first);
     }
   }
 
-  /** A request to an existing checkout. */
+  /** A request that concerns an existing checkout. */
   interface ToCheckout {
     UUID checkout();
   }
@@ -94,10 +103,11 @@ public sealed interface CheckoutRequest extends CborRecord {
   }
 
   /**
-   * A purchase with a customer, or of a product with pools or sale times.
+   * A purchase that has a customer, or whose product has pools or sale times.
    *
    * @param keyId the order id
-   * @param client whose key has given this id; the leader removes it
+   * @param client the name of the client from whose idempotency key the id was derived. The leader
+   *     removes the name before it logs the request
    */
   @CborTag(1)
   record Purchase(
@@ -111,14 +121,18 @@ public sealed interface CheckoutRequest extends CborRecord {
   }
 
   /**
-   * Confirms a checkout, without the catalog.
+   * Confirms a checkout. The leader needs no call to the catalog for this.
    *
-   * @param retry whether an expired checkout stays open for a {@link Retake}
+   * @param retry if the checkout has expired, whether a {@link Retake} may still confirm it.
+   *     Otherwise the confirm is refused for good
    */
   @CborTag(2)
   record Confirm(UUID checkout, boolean retry) implements CheckoutRequest, ToCheckout {}
 
-  /** Confirms an expired checkout if its units can be had again, and otherwise closes it. */
+  /**
+   * Confirms an expired checkout if its units can be held again. Otherwise closes the checkout, so
+   * that it can never be confirmed.
+   */
   @CborTag(3)
   record Retake(UUID checkout) implements CheckoutRequest, ToCheckout {}
 
@@ -130,12 +144,13 @@ public sealed interface CheckoutRequest extends CborRecord {
       implements CheckoutRequest, Keyed, ToCheckout {}
 
   /**
-   * Cancels units of an order, or gives money back.
+   * Cancels units of an order, or refunds money.
    *
-   * @param terms null unless the request has one of these fields
+   * @param terms the refund details; null if the request sets none of them
    * @param by the name of the client
-   * @param takesUsed true if the request allows used tickets. Null counts as false. The field is no
-   *     part of the request's key, so a stored request keeps its outcome
+   * @param takesUsed true if tickets that were already admitted may be cancelled. Null counts as
+   *     false. This field is not part of the digest in {@link #key}, so a request that is already
+   *     stored is still recognised and keeps its outcome
    */
   @CborTag(6)
   record Cancel(
@@ -148,7 +163,7 @@ public sealed interface CheckoutRequest extends CborRecord {
       @Added @Nullable String by,
       @Added @Nullable Boolean takesUsed)
       implements CheckoutRequest, Keyed {
-    /** See {@link RefundDetails#byCard}. */
+    /** Returns whether a part of the refund is paid by card; see {@link RefundDetails#byCard}. */
     public boolean hasPartByCard() {
       return terms != null && terms.byCard() != null;
     }
@@ -158,13 +173,20 @@ public sealed interface CheckoutRequest extends CborRecord {
       return hasPartByCard() ? FeatureLevel.SAFE_RESCUES : FeatureLevel.BASE;
     }
 
-    /** The log may have the first attempt without what came with a later level. */
+    /**
+     * Returns a key whose digest omits the fields {@code by}, {@code takesUsed} and {@link
+     * RefundDetails#divides}. The first attempt may have been logged at an earlier feature level
+     * that lacked such fields, and a repetition must still match it.
+     */
     @Override
     public RequestKey key() {
       return keyWith(terms);
     }
 
-    /** The clients of release 1.5.0 sent false for {@code ifUnused} where today's send true. */
+    /**
+     * Returns whether this request repeats {@code first}, even if that attempt had {@code ifUnused}
+     * set to false. The clients of release 1.5.0 sent false where current clients send true.
+     */
     @Override
     public boolean repeats(@Nullable RequestKey first) {
       return key().equals(first) || (terms != null && keyWith(terms.ifUnused(false)).equals(first));
@@ -178,7 +200,8 @@ public sealed interface CheckoutRequest extends CborRecord {
 
     @Override
     public int bytes() {
-      // The leader adds the product and the customer, and its answer may name each ticket.
+      // Allow for the product and the customer, which the leader adds to the logged request, and
+      // for an answer that lists each ticket.
       int units = Math.min(quantity, Refund.MAX_UNITS);
       return 5 * ByteBudget.FIXED
           + ByteBudget.of(reason)
@@ -189,11 +212,12 @@ public sealed interface CheckoutRequest extends CborRecord {
   }
 
   /**
-   * An exchange: cancels tickets at their value, and confirms a basket in their place.
+   * An exchange: cancels tickets at their value, and confirms a new basket instead of them.
    *
-   * @param units different tickets in ascending order
-   * @param expectedCents the expected difference
-   * @param byCard the cents of a negative difference that go back by card
+   * @param units the numbers of the tickets to cancel, distinct and in ascending order
+   * @param expectedCents the difference that the client expects: the total of the new basket less
+   *     the value of the old tickets
+   * @param byCard if the buyer gets money back, the cents that are paid back by card
    */
   @CborTag(7)
   record Swap(
@@ -213,7 +237,11 @@ public sealed interface CheckoutRequest extends CborRecord {
       return byCard != null ? FeatureLevel.SAFE_RESCUES : FeatureLevel.BASE;
     }
 
-    /** The first part. The checkout has the key of the request, through which its hold is found. */
+    /**
+     * Returns the cancellation that is the first half of this exchange. It gets a derived key,
+     * because the new checkout uses the key of the request. The order log finds the checkout's hold
+     * through that key.
+     */
     public Cancel cancel() {
       return new Cancel(
           CheckoutIds.of("exchange", keyId.toString()),
@@ -233,10 +261,11 @@ public sealed interface CheckoutRequest extends CborRecord {
   }
 
   /**
-   * One call of a front end.
+   * The requests that a front end sends to the order leader in one call.
    *
    * @param budgetMs how long the front end waits for the answers
-   * @param proofs the leader executes the batch only if all are right; null if there are none
+   * @param proofs the proofs of orders that clients have sent, or null if there are none. The
+   *     leader executes the batch only if every proof matches its order
    */
   record Batch(
       long budgetMs, List<CheckoutRequest> requests, @Added @Nullable List<OrderProof> proofs)

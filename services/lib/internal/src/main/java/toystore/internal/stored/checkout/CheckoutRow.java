@@ -16,15 +16,16 @@ import toystore.protocol.api.Price;
 import toystore.protocol.api.Refusal.Reason;
 
 /**
- * A checkout at one moment. The times are those of the order log, in milliseconds.
+ * The state of a checkout at one point in time. The times are on the clock of the order log, in
+ * milliseconds.
  *
- * @param holdId the hold under which the catalog gave the units, or {@link #NO_HOLD}
+ * @param holdId the hold with which the catalog has set the units aside, or {@link #NO_HOLD}
  * @param closed whether an expired checkout can no longer be confirmed
- * @param firstOrder the number of the order of the first line, or -1 unless it is confirmed
- * @param pools the units of pools, as they were taken
+ * @param firstOrder the order number of the first line, or -1 if the checkout is not confirmed
+ * @param pools the units that the checkout has taken from each pool
  * @param entry how the checkout has entered a queue
- * @param cause why a late payment was refused
- * @param paidBy see {@link PaidBy#of(CheckoutRow)}
+ * @param cause why a late payment, which is an attempt to confirm the expired checkout, was refused
+ * @param paidBy the payment label; see {@link PaidBy#of(CheckoutRow)}
  */
 public record CheckoutRow(
     UUID id,
@@ -44,7 +45,10 @@ public record CheckoutRow(
     @Added @Nullable ExchangeLink exchange)
     implements CborRecord {
 
-  /** The hold of a checkout that has not had its turn. */
+  /**
+   * The hold id of a checkout that has waited in a queue and has not got its turn, so that it has
+   * no units.
+   */
   public static final UUID NO_HOLD = new UUID(0, 0);
 
   /**
@@ -58,7 +62,7 @@ public record CheckoutRow(
     lines = List.copyOf(lines);
   }
 
-  /** A checkout without pools. */
+  /** Creates a checkout without pools. */
   public CheckoutRow(
       UUID id,
       UUID holdId,
@@ -88,17 +92,20 @@ public record CheckoutRow(
         null);
   }
 
-  /** The number of the first record of this checkout. */
+  /** Returns the number of this checkout's first journal record. */
   public long number() {
     return CheckoutIds.number(id);
   }
 
-  /** The largest basket at the highest prices fits into a long. */
+  /**
+   * Returns the total price. The sum cannot overflow, because even the largest basket at the
+   * highest prices fits into a long.
+   */
   public long totalCents() {
     return lines.stream().mapToLong(line -> line.unitPriceCents() * line.quantity()).sum();
   }
 
-  /** The products and their quantities. */
+  /** Returns the products and their quantities. */
   public List<Basket.Line> basket() {
     return lines.stream().map(line -> new Basket.Line(line.name(), line.quantity())).toList();
   }
@@ -115,7 +122,7 @@ public record CheckoutRow(
     return with(end, forGood, deadlineMs, cause);
   }
 
-  /** The expired checkout after a late payment was refused. */
+  /** Returns this expired checkout as it is after a late payment was refused: closed for good. */
   public CheckoutRow refused(@Nullable Reason why) {
     return with(Checkout.State.EXPIRED, true, deadlineMs, why);
   }
@@ -140,7 +147,11 @@ public record CheckoutRow(
         exchange);
   }
 
-  /** The checkout with orders for these lines, which a late payment has held anew. */
+  /**
+   * Returns this checkout in the confirmed state, with orders from the number {@code first} on. The
+   * hold, the lines and the units of pools are parameters, because a late payment holds the units
+   * anew.
+   */
   public CheckoutRow confirmed(
       UUID hold, List<Line> held, @Nullable List<PoolShare> shares, long first) {
     return new CheckoutRow(
@@ -161,7 +172,7 @@ public record CheckoutRow(
         exchange);
   }
 
-  /** This checkout as a part of an exchange. */
+  /** Returns this checkout as a part of an exchange, with the exchange's payment label. */
   public CheckoutRow in(ExchangeLink link, @Nullable String label) {
     return new CheckoutRow(
         id,
@@ -181,7 +192,7 @@ public record CheckoutRow(
         link);
   }
 
-  /** This checkout without the fields that {@link #view} does not need. */
+  /** Returns this checkout without the fields that {@link #view} does not need. */
   public CheckoutRow shown() {
     return new CheckoutRow(
         id,
@@ -201,15 +212,18 @@ public record CheckoutRow(
         exchange);
   }
 
-  /** The proof of the order of a line, once this checkout is confirmed. */
+  /** Returns the proof of the order for one line. The checkout must be confirmed. */
   public String proof(int line) {
     return OrderProof.ofHold(CheckoutIds.inOrder(CheckoutIds.line(holdId, line)));
   }
 
   /**
-   * What clients see at a time of the log.
+   * Returns the checkout as the API shows it.
    *
-   * @param ahead the number of checkouts before a waiting one; an event has none
+   * @param nowMs the time on the clock of the order log, from which the remaining seconds of a
+   *     reservation are computed
+   * @param ahead the number of checkouts before this checkout in its queue; null if it does not
+   *     wait, and in an event of the feed
    */
   public Checkout view(long nowMs, @Nullable Long ahead) {
     List<Checkout.Line> shown = new ArrayList<>(lines.size());
@@ -233,12 +247,12 @@ public record CheckoutRow(
         exchangeOf());
   }
 
-  /** The number of the order that was exchanged for this checkout, or null. */
+  /** Returns the number of the order whose tickets were exchanged for this checkout, or null. */
   public @Nullable Long exchangeOf() {
     return exchange == null ? null : exchange.order();
   }
 
-  /** See {@link ByteBudget}. */
+  /** Returns the size of this checkout for a {@link ByteBudget}. */
   public int bytes() {
     return ByteBudget.FIXED
         + ByteBudget.of(customer)

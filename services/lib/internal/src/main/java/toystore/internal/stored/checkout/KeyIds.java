@@ -6,8 +6,10 @@ import toystore.internal.id.Uuids;
 import toystore.internal.message.purchase.PurchaseRequest;
 
 /**
- * The two ids that a purchase or a change of products can get from its key. Their UUID versions
- * tell them apart. Stored data depends on the formula.
+ * The two kinds of id that a purchase or a change of products can get from its idempotency key. A
+ * <em>shared</em> id depends only on the key, so all clients get the same id for it. A
+ * <em>client's</em> id depends on the key and on the name of the client. The two kinds have
+ * different UUID versions. The formula must not change, because stored data depends on it.
  */
 public final class KeyIds {
   /** The name of all clients that have not identified themselves. */
@@ -18,7 +20,7 @@ public final class KeyIds {
 
   private KeyIds() {}
 
-  /** Whether an id comes from {@link Uuids#fromIdempotencyKey}, and so matches every client. */
+  /** Returns whether an id is a shared id, which {@link Uuids#fromIdempotencyKey} creates. */
   public static boolean isShared(UUID id) {
     return id.version() == SHARED;
   }
@@ -27,12 +29,15 @@ public final class KeyIds {
     return isShared(id) || id.version() == OF_CLIENT;
   }
 
-  /** The order id of a purchase, or null if it has no key, so that no client can repeat it. */
+  /**
+   * Returns the order id of a purchase that has an idempotency key. Returns null for a purchase
+   * without a key, which no client can repeat.
+   */
   public static @Nullable UUID ofPurchase(PurchaseRequest purchase) {
     return isFromKey(purchase.orderId()) ? purchase.orderId() : null;
   }
 
-  /** The id that only this client gets for the key of a shared id. */
+  /** Converts a shared id into the client's own id for the same key. */
   public static UUID ofClient(String client, UUID shared) {
     UUID hash =
         CheckoutIds.withVersion(CheckoutIds.of("client", client, shared.toString()), OF_CLIENT);

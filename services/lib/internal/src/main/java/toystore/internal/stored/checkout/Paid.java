@@ -5,14 +5,20 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who has taken a sum, in cents (docs/internals/design/tickets.md). No part is negative.
+ * An amount in cents, split by who received the money (docs/internals/design/tickets.md). No part
+ * is negative.
  *
+ * @param shop the part that the buyer paid to the online shop
+ * @param staff the part that the buyer paid to the seller's staff
  * @param free the part that nobody has paid
  */
 public record Paid(long shop, long staff, long free) {
   public static final Paid NOTHING = new Paid(0, 0, 0);
 
-  /** A sum that has moved under one label of {@link PaidBy}. */
+  /**
+   * Returns an amount that was paid entirely under one label of {@link PaidBy}. A null label means
+   * the shop.
+   */
   public static Paid under(@Nullable String label, long cents) {
     if (label == null) {
       return new Paid(cents, 0, 0);
@@ -20,7 +26,7 @@ public record Paid(long shop, long staff, long free) {
     return PaidBy.isFree(label) ? new Paid(0, 0, cents) : new Paid(0, cents, 0);
   }
 
-  /** What the buyer has paid. */
+  /** Returns the cents that the buyer has actually paid, which excludes the free part. */
   public long money() {
     return shop + staff;
   }
@@ -42,18 +48,20 @@ public record Paid(long shop, long staff, long free) {
   }
 
   /**
-   * The unit in which these sums can be divided: the given one if all of them are whole in it, and
-   * otherwise a cent. A store with yen can have fractions from an earlier release or from the API.
+   * Returns the step, in cents, in which these amounts can be divided. It is the currency's
+   * smallest unit if all amounts are multiples of that unit, and otherwise one cent. For example, a
+   * store that uses yen can have fractions of a yen from an earlier release or from the API.
    */
   public static int unitOf(int unit, long... sums) {
     return LongStream.of(sums).allMatch(sum -> sum % unit == 0) ? unit : 1;
   }
 
   /**
-   * A part of the total in the same proportions. No part shrinks when the cents grow by whole
-   * units.
+   * Splits {@code cents} of the total among the shop, the staff and the free part, in the same
+   * proportions as the total. If {@code cents} grows by whole currency units, no part of the result
+   * shrinks.
    *
-   * @param unit see {@link BoughtOrder#unit}
+   * @param unit the smallest unit of the currency, in cents; see {@link BoughtOrder#unit}
    */
   public Paid share(long cents, int unit) {
     int step = unitOf(unit, cents, shop, staff, free);
@@ -62,15 +70,19 @@ public record Paid(long shop, long staff, long free) {
     return new Paid(online, paid - online, cents - paid);
   }
 
-  /** A part of the total with as much money as possible. */
+  /**
+   * Splits {@code cents} of the total like {@link #share}, but takes them from the money that was
+   * actually paid first. Only the remainder comes from the free part.
+   */
   public Paid moneyFirst(long cents, int unit) {
     long paid = Math.min(cents, money());
     return new Paid(shop, staff, 0).share(paid, unit).plus(new Paid(0, 0, cents - paid));
   }
 
   /**
-   * What is left after a refund under a label. Whoever returns more than they took returns the rest
-   * in the name of the others.
+   * Returns the parts that remain after a refund of {@code cents} under a payment label. The refund
+   * is subtracted from the part that the label belongs to. If it exceeds that part, the excess is
+   * subtracted from the other parts.
    */
   public Paid after(@Nullable String label, long cents) {
     long total = Math.max(0, total() - cents);

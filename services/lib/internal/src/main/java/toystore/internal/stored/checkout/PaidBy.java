@@ -8,24 +8,32 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The labels that say how the seller's own staff moved money. Without one, the shop did. */
+/**
+ * The payment labels, such as "cash" or "card", which say how the seller's own staff took or
+ * returned money. A payment without a label was handled by the online shop.
+ */
 public final class PaidBy {
 
   /** The longest label, in characters. */
   public static final int MAX_LENGTH = 32;
 
-  /** Refunds that staff have yet to pay. Only the store gives this label. */
+  /**
+   * The label of a refund that staff still have to pay. Only the store itself assigns this label.
+   */
   public static final String OWED = "owed";
 
   public static final String FREE = "free";
 
   public static final String CARD = "card";
 
-  /** Refuses a request whose part by card leaves nothing for its own label. */
+  /**
+   * The error message for a request whose {@code by_card} covers the whole amount, so that nothing
+   * is left for the label in {@code paid_by}.
+   */
   public static final String TOO_MUCH_BY_CARD =
       "by_card must be less than the money that the buyer gets back, because the rest counts under paid_by";
 
-  /** Money that staff moved without saying how. */
+  /** The label of money that staff took or returned without giving a method of payment. */
   public static final String COUNTER = "counter";
 
   private static final Pattern AT_COUNTER = Pattern.compile("counter:(cash|card|free)(:|\\z)");
@@ -34,23 +42,35 @@ public final class PaidBy {
 
   private PaidBy() {}
 
-  /** A label as the store keeps it: without spaces around it, and a known one in lower case. */
+  /**
+   * Returns a label as the store keeps it: without surrounding spaces, and in lower case if it is
+   * one of the predefined labels.
+   */
   public static String canonical(String typed) {
     String label = typed.strip();
     return KNOWN.stream().filter(label::equalsIgnoreCase).findFirst().orElse(label);
   }
 
-  /** Whether no money moves under a label. Release 1.3.0 has stored labels as they were typed. */
+  /**
+   * Returns whether a label means that no money was paid. The label is normalized first, because
+   * release 1.3.0 stored labels as they were typed.
+   */
   public static boolean isFree(@Nullable String label) {
     return label != null && canonical(label).equals(FREE);
   }
 
-  /** The label of a checkout. The box office of release 1.2.0 put it into the reference. */
+  /**
+   * Returns the label of a checkout, or null if it has none. The box office of release 1.2.0 stored
+   * the label in the checkout's reference, so that field is the fallback.
+   */
   public static @Nullable String of(CheckoutRow checkout) {
     return checkout.paidBy() != null ? checkout.paidBy() : inReference(checkout.reference());
   }
 
-  /** The label under which a checkout with this reference and without a label counts. */
+  /**
+   * Returns the label that a checkout's reference implies, or null. It applies to a checkout that
+   * has no label of its own.
+   */
   public static @Nullable String inReference(@Nullable String reference) {
     if (reference == null) {
       return null;
@@ -62,9 +82,11 @@ public final class PaidBy {
   }
 
   /**
-   * The label under which a cancellation counts. Both parts of an exchange have the same one.
+   * Returns the label under which a cancellation's money is booked, or null if the shop pays it
+   * back. The cancellation of an exchange has the same label as the exchange's checkout.
    *
-   * @param ofOrder returns the label of the order
+   * @param ofOrder returns the label of the order, which applies if the refund has no label of its
+   *     own
    */
   public static @Nullable String of(
       @Nullable RefundRow refund, Supplier<@Nullable String> ofOrder) {

@@ -11,13 +11,16 @@ import toystore.protocol.api.PoolUse;
  */
 public record PoolShare(String name, int units, List<Part> parts) {
 
-  /** Bounds the size of a basket in the journal. */
+  /** The most pools that one basket may use. This limits the size of a basket in the journal. */
   public static final int MAX_POOLS = 250;
 
-  /** Each unit in the line at this position takes {@code each} units of the pool. */
+  /**
+   * Says that each unit of the basket's line at the index {@code line} takes {@code each} units of
+   * the pool.
+   */
   public record Part(int line, int each) {}
 
-  /** The pools of the product in one line, as the basket has taken them. */
+  /** Returns the pools that the product in one line used when the basket took its units. */
   public static List<PoolUse> usesOf(List<PoolShare> shares, int line) {
     return shares.stream()
         .flatMap(share ->
@@ -27,7 +30,7 @@ public record PoolShare(String name, int units, List<Part> parts) {
         .toList();
   }
 
-  /** See {@link ByteBudget}. */
+  /** Returns the size of the list for a {@link ByteBudget}. */
   public static int bytes(@Nullable List<PoolShare> shares) {
     return shares == null
         ? 0

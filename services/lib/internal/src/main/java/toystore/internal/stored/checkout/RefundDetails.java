@@ -5,13 +5,18 @@ import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Added;
 
 /**
- * The optional fields of a request to cancel.
+ * The optional fields of a request to cancel tickets or to refund money.
  *
- * @param units different tickets in ascending order, or null if the store chooses them
- * @param cents null for the value of the tickets
- * @param divides whether the request names no payer, so that the store chooses
- * @param byCard the cents of the money that count under {@link PaidBy#CARD}, and not under {@code
- *     paidBy}
+ * @param units the numbers of the tickets to cancel, distinct and in ascending order; null if the
+ *     store chooses them
+ * @param ifUnused whether the request is refused if one of the tickets was already admitted
+ * @param cents the amount to refund, or null for the value of the tickets
+ * @param payBack whether the shop pays the money back
+ * @param once a label that only one refund of the order may have, which prevents a duplicate refund
+ * @param divides true if the request does not say who pays, so that the store divides the refund
+ *     among those who received the money
+ * @param byCard the cents that are booked under {@link PaidBy#CARD}. The rest of the money is
+ *     booked under {@code paidBy}
  */
 public record RefundDetails(
     @Nullable List<Integer> units,
@@ -22,7 +27,10 @@ public record RefundDetails(
     @Added @Nullable String paidBy,
     @Added boolean divides,
     @Added @Nullable Long byCard) {
-  /** The details of a request without these fields, before the rules add their defaults. */
+  /**
+   * The details of a request that sets none of these fields. The refund rules apply further
+   * defaults later.
+   */
   public static final RefundDetails DEFAULT =
       new RefundDetails(null, false, null, true, null, null, true, null);
 
@@ -39,7 +47,10 @@ public record RefundDetails(
     return new RefundDetails(units, refusesUsed, cents, payBack, once, paidBy, divides, byCard);
   }
 
-  /** These details as the key of a request has them. */
+  /**
+   * Returns these details with {@code divides} set to false. The digest in a request's key is
+   * computed from this form.
+   */
   RefundDetails undivided() {
     return new RefundDetails(units, ifUnused, cents, payBack, once, paidBy, false, byCard);
   }

@@ -13,20 +13,28 @@ import toystore.protocol.api.Price;
 import toystore.protocol.api.Refund;
 
 /**
- * What a cancellation has had since tickets came, beside its {@link Cancellation}.
+ * The tickets and the money of a cancellation. The journal stores this row beside the {@link
+ * Cancellation}, except in records from before the store supported tickets.
  *
- * <p>The store chooses tickets from the highest number down. So two numbers describe all that it
- * has chosen for this and the earlier cancellations of the order, even if it has a million units.
+ * <p>If a request does not list its tickets, the store chooses them from the highest number down,
+ * unused tickets first. So the two numbers {@code unusedFrom} and {@code allFrom} describe all
+ * tickets that it has chosen for this and the earlier cancellations of the order, even if the order
+ * has a million units.
  *
- * @param number counts the cancellations of the order, from 1
- * @param units null if there are more than {@link Refund#MAX_UNITS}
- * @param named whether the request has named the units
- * @param remainingCents what is left of the order's total
- * @param unusedFrom each ticket from this one on is cancelled, unless it was ever admitted
- * @param allFrom each ticket from this one on is cancelled
- * @param parts the whole refund, of which further records can have a part; null if the payment of
- *     the order was not looked at
- * @param partOf only in such a further record: the number of the refund's first one
+ * <p>A refund with several payers is stored as several records, one for each part.
+ *
+ * @param number the position among the cancellations of the order, beginning with 1
+ * @param units the numbers of the cancelled tickets; null if there are more than {@link
+ *     Refund#MAX_UNITS}
+ * @param named whether the request has listed the tickets itself
+ * @param remainingCents the part of the order's total that is not refunded after this record
+ * @param unusedFrom each ticket with this or a higher number is cancelled, unless it was ever
+ *     admitted
+ * @param allFrom each ticket with this or a higher number is cancelled
+ * @param parts in the first record of a refund, the whole refund split by payer; null if the store
+ *     has not considered how the order was paid
+ * @param partOf in a later record of a refund, the {@code number} of the refund's first record;
+ *     otherwise null
  */
 public record RefundRow(
     int number,
@@ -47,12 +55,15 @@ public record RefundRow(
 
   static final int UNIT_BYTES = 5;
 
-  /** This refund as a part of an exchange. */
+  /** Returns this refund as a part of an exchange, with the exchange's payment label. */
   public RefundRow in(ExchangeLink link, @Nullable String label) {
     return changed(cents, payBack, label, link, parts);
   }
 
-  /** This refund with another amount and payer, as the first record of these parts. */
+  /**
+   * Returns this row with another amount and payer, as the first record of the refund {@code
+   * whole}.
+   */
   public RefundRow with(long amount, boolean byShop, @Nullable String label, @Nullable Paid whole) {
     return changed(amount, byShop, label, exchange, whole);
   }
@@ -81,7 +92,10 @@ public record RefundRow(
         partOf);
   }
 
-  /** The next part of this refund. It cancels nothing, and the shop does not pay it. */
+  /**
+   * Returns the row for the next part of this refund. That part cancels no tickets, and the shop
+   * does not pay it.
+   */
   public RefundRow rest(String label, long amount) {
     return new RefundRow(
         number + 1,
@@ -101,7 +115,10 @@ public record RefundRow(
         requireNonNullElse(partOf, number));
   }
 
-  /** What a cancellation from before tickets means: the highest numbers, at their price. */
+  /**
+   * Builds the row for a cancellation from before the store supported tickets. Such a cancellation
+   * counts as cancelling the tickets with the highest numbers, and as refunding their price.
+   */
   public static RefundRow ofEarlier(Cancellation made, long unitPriceCents, int number) {
     int first = made.remaining() + 1;
     return new RefundRow(
@@ -124,7 +141,7 @@ public record RefundRow(
         null);
   }
 
-  /** What clients see; see {@link Refund}. */
+  /** Returns the refund as the API shows it; see {@link Refund}. */
   public Refund view(
       Cancellation made,
       BoughtOrder from,
@@ -160,7 +177,7 @@ public record RefundRow(
         OrderProof.ofHold(from.order().holdId()));
   }
 
-  /** See {@link ByteBudget}. */
+  /** Returns the size of this row for a {@link ByteBudget}. */
   public int bytes() {
     return ByteBudget.of(once)
         + ByteBudget.of(by)

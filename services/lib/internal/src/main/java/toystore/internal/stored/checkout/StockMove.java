@@ -14,11 +14,12 @@ import toystore.protocol.api.CallOffState;
 import toystore.protocol.api.Coded;
 
 /**
- * What one record of the journal does to the stock.
+ * A <em>move</em>: the change of stock that one journal record causes. The catalog applies the
+ * moves in the order of the records.
  *
  * @param holdId the hold of the basket
- * @param firstOrder the order of the first line, if the units are sold
- * @param cancelled the order from which the units return
+ * @param firstOrder the order number of the first line, if the move sells the units
+ * @param cancelled the order from which the units return, if the move is a cancellation
  * @param kept see {@link ExchangeLink#kept}
  */
 public record StockMove(
@@ -32,7 +33,10 @@ public record StockMove(
     @Added @Nullable Closing closing)
     implements CborRecord {
 
-  /** A call-off marks this pool, and closes it at this time of the wall clock. */
+  /**
+   * Tells the catalog to mark a pool as called off, and to close its sale at the wall-clock time
+   * {@code wallMs}.
+   */
   public record Closing(String pool, CallOffState state, long wallMs) {}
 
   public StockMove(
@@ -45,24 +49,32 @@ public record StockMove(
     this(way, holdId, firstOrder, lines, cancelled, pools, null, null);
   }
 
-  /** This move as a part of an exchange, if there is one. */
+  /**
+   * Returns this move with the kept units of an exchange, or unchanged if {@code exchange} is null.
+   */
   public StockMove in(@Nullable ExchangeLink exchange) {
     return exchange == null
         ? this
         : new StockMove(way, holdId, firstOrder, lines, cancelled, pools, exchange.kept(), null);
   }
 
-  /** How many of the units of a line or a share change their state. */
+  /**
+   * Returns how many of these units of a product or pool change their state. The units that an
+   * exchange keeps do not.
+   */
   public int moved(String name, int units) {
     return units - ExchangeLink.unitsOf(name, kept);
   }
 
-  /** The units of pools that move with the lines. Their holds follow those of the lines. */
+  /**
+   * Returns the units of pools that move together with the lines. Each pool has its own hold, and
+   * these holds are numbered after the holds of the lines.
+   */
   public List<PoolShare> shares() {
     return requireNonNullElse(pools, List.of());
   }
 
-  /** Where the units come from, and where they go. */
+  /** The state that the units leave, and the state that they enter. */
   public enum Way implements Coded {
     NONE(0, 0, 0),
     HELD_TO_RESERVED(1, 1, 0),
@@ -86,31 +98,34 @@ public record StockMove(
       return code;
     }
 
-    /** By how much each unit changes the reserved units. */
+    /** Returns the change of the reserved count for each moved unit: -1, 0 or 1. */
     public int reserved() {
       return reserved;
     }
 
-    /** By how much each unit changes the sold units. */
+    /** Returns the change of the sold count for each moved unit: -1, 0 or 1. */
     public int sold() {
       return sold;
     }
 
-    /** 1 if buyers get the units, -1 if they give them back, and otherwise 0. */
+    /** Returns 1 if buyers get the units, -1 if they give them back, and otherwise 0. */
     public int taken() {
       return reserved + sold;
     }
   }
 
-  /** A request of the catalog for the moves of the records from a number on. */
+  /**
+   * A request of the catalog for the moves of the journal records from the number {@code from} on.
+   */
   public record Since(long from) implements CborRecord {}
 
   /**
-   * The moves of consecutive records.
+   * The moves of consecutive journal records.
    *
-   * @param from the number of the first of them
+   * @param from the number of the first of these records
    * @param count the number of all records in the journal
-   * @param level the feature level of the store; an old entry has null for that of checkouts
+   * @param level the feature level of the store. It is null in old log entries, where it means
+   *     {@link FeatureLevel#CHECKOUTS}
    */
   public record Page(long from, List<StockMove> moves, long count, @Added @Nullable Integer level)
       implements CborRecord {

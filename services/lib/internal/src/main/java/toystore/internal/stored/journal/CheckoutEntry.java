@@ -8,14 +8,17 @@ import toystore.internal.stored.checkout.RequestKey;
 import toystore.internal.stored.checkout.StockMove;
 import toystore.protocol.api.FeedEvent;
 
-/** A change of a checkout. */
+/** A journal entry for a change of a checkout. */
 public sealed interface CheckoutEntry extends JournalEntry {
-  /** The checkout after the change. */
+  /** Returns the checkout after the change. */
   CheckoutRow checkout();
 
   record Reserved(RequestKey key, CheckoutRow checkout) implements CheckoutEntry {}
 
-  /** Only the entries of release 1.0.0 write this form. */
+  /**
+   * A reservation was extended. This form contains the whole checkout, and is stored only for log
+   * entries of release 1.0.0. Later releases store an {@link Extension}.
+   */
   record Extended(RequestKey key, CheckoutRow checkout) implements CheckoutEntry {}
 
   record Confirmed(CheckoutRow checkout) implements CheckoutEntry {}
@@ -29,13 +32,19 @@ public sealed interface CheckoutEntry extends JournalEntry {
     }
   }
 
-  /** A late payment has confirmed an expired checkout. */
+  /**
+   * An expired checkout was confirmed after all, because its payment arrived late and its units
+   * could be held again.
+   */
   record Retaken(RequestKey key, CheckoutRow checkout) implements CheckoutEntry {}
 
-  /** No late payment can confirm this expired checkout any more. */
+  /** An expired checkout was closed for good, so a payment that arrives late cannot confirm it. */
   record Closed(CheckoutRow checkout) implements CheckoutEntry {}
 
-  /** A purchase with a customer. Clients see only its order, whose id is that of the key. */
+  /**
+   * A purchase that was decided as a checkout, for example because it has a customer. Clients see
+   * only its order, and not the checkout. The id of the request's key becomes the order id.
+   */
   record Purchased(RequestKey key, CheckoutRow checkout) implements CheckoutEntry {
     @Override
     public UUID orderId(UUID hold) {
@@ -47,11 +56,11 @@ public sealed interface CheckoutEntry extends JournalEntry {
   @CborTag(2)
   record Waiting(RequestKey key, CheckoutRow checkout) implements CheckoutEntry {}
 
-  /** A waiting checkout is reserved. */
+  /** A waiting checkout has got its turn, and is reserved. */
   @CborTag(3)
   record Turn(RequestKey key, CheckoutRow checkout) implements CheckoutEntry {}
 
-  /** A waiting checkout is released, or has expired for good. */
+  /** A waiting checkout has left its queue, because it was released or has expired for good. */
   @CborTag(4)
   record Left(CheckoutRow checkout, boolean fromRestore) implements CheckoutEntry {}
 

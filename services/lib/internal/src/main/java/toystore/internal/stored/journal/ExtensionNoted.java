@@ -3,7 +3,8 @@ package toystore.internal.stored.journal;
 import toystore.internal.stored.checkout.RequestKey;
 
 /**
- * An extension of a checkout has had no effect. Its repetition must have none either. Once all
- * replicas know {@link Extension}, that entry takes the place of this one.
+ * Records the key of a request to extend a checkout that did not move the deadline. The key is
+ * stored so that a repetition of the request has no effect either. Once all replicas support {@link
+ * Extension}, the store writes that entry instead.
  */
 public record ExtensionNoted(RequestKey key) implements JournalEntry {}

@@ -7,15 +7,18 @@ import toystore.internal.codec.RunningHash;
 import toystore.internal.stored.checkout.StockMove;
 
 /**
- * Checks consecutive records of the journal against their running hash, and adds up their units.
+ * Checks consecutive records of the journal against their running hash, and adds up the units that
+ * they reserve, order and return.
  */
 public final class JournalChain {
   /**
-   * The units of one product or pool.
+   * The totals of one product or pool.
    *
-   * @param ordered in the orders that the records have placed
-   * @param returned put on hand again by cancellations
-   * @param pool whether the records name it as a pool. No unit of a pool moves without a record
+   * @param reserved the units that checkouts currently reserve
+   * @param ordered the units in the orders that the records have placed
+   * @param returned the units that cancellations have put on hand again
+   * @param pool whether the records use the name as a pool. A pool's units move only through
+   *     records, so its totals are complete
    */
   public record Units(long reserved, long ordered, long returned, boolean pool) {
     public static final Units NONE = new Units(0, 0, 0, false);
@@ -34,12 +37,15 @@ public final class JournalChain {
   private long next;
   private String hash;
 
-  /** Begins before the first record. */
+  /** Creates a chain that begins at the first record of the journal. */
   public JournalChain() {
     this(0, RunningHash.START);
   }
 
-  /** Begins before the record with this number, whose predecessor has this hash. */
+  /**
+   * Creates a chain that begins at the record {@code next}, whose predecessor has this running
+   * hash.
+   */
   public JournalChain(long next, String hash) {
     this.next = next;
     this.hash = hash;
@@ -62,7 +68,11 @@ public final class JournalChain {
     next++;
   }
 
-  /** What an exchange keeps counts as returned only when it is ordered again, so it stays sold. */
+  /**
+   * Adds the units of one product or pool in a move to its totals. Units that pass from the old to
+   * the new tickets of an exchange must count as sold at every record. So they do not count as
+   * returned at the cancellation, but only when the new order adds them to the ordered units.
+   */
   private void count(StockMove move, String name, int quantity, boolean pool) {
     int sold = move.way().sold();
     long moved = move.moved(name, quantity);
@@ -81,7 +91,7 @@ public final class JournalChain {
     return hash;
   }
 
-  /** The units in the records so far, by the name of the product or pool. */
+  /** Returns the totals of the records so far, by the name of the product or pool. */
   public Map<String, Units> units() {
     return Map.copyOf(units);
   }

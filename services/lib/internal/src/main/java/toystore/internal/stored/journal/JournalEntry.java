@@ -13,9 +13,9 @@ import toystore.internal.stored.checkout.StockMove;
 import toystore.protocol.api.FeedEvent;
 
 /**
- * What a record of the journal says, and what this means for the stock and the feed. An entry that
- * has a {@link CborTag} is encoded as it is declared. The others have the fixed fields of {@link
- * StoredRecord}.
+ * The content of a journal record: the change that has happened, and its effects on the stock and
+ * on the feed. An entry that has a {@link CborTag} is encoded with the fields of its declaration.
+ * An entry without a tag is mapped to the fixed fields of {@link StoredRecord}.
  *
  * <p>To add a kind of entry:
  *
@@ -24,7 +24,7 @@ import toystore.protocol.api.FeedEvent;
  *       toystore.internal.stored.journal}, and permit it in {@code JournalEntry}. Override {@code
  *       key}, {@code move}, {@code event} or {@code bytes} if it has a key, moves stock, appears in
  *       the feed or contains texts. Backups contain the names of the record and its fields, so
- *       these never change.
+ *       these names must never change.
  *   <li>Append it in the rules of your feature, with {@code JournalWriter.append}. Require a new
  *       feature level before you propose the command that causes it.
  * </ol>
@@ -45,23 +45,31 @@ public sealed interface JournalEntry
         TicketSecret,
         TicketEntry,
         WentBack {
-  /** The request that made this entry, if a repetition of it must be recognised. */
+  /**
+   * Returns the key of the request that caused this entry, or null if repetitions of that request
+   * need not be recognised by a key.
+   */
   default @Nullable RequestKey key() {
     return null;
   }
 
-  /** What this entry does to the stock, if this many orders come before it. */
+  /**
+   * Returns the change of stock that this entry causes.
+   *
+   * @param orders the number of orders before this entry
+   */
   default StockMove move(long orders) {
     return new StockMove(StockMove.Way.NONE, null, orders, List.of(), null, null);
   }
 
-  /** The id of the order that this entry places for the line with this hold. */
+  /** Returns the id of the order that this entry places for the line with this hold. */
   default UUID orderId(UUID hold) {
     return hold;
   }
 
   /**
-   * The entry whose {@link #event} the feed shows for this one.
+   * Returns the entry on which the feed calls {@link #event}. This is usually the entry itself. An
+   * entry that stores only a difference can return a complete entry instead.
    *
    * @param earlier returns the entry of an earlier record, given its number
    */
@@ -70,24 +78,31 @@ public sealed interface JournalEntry
   }
 
   /**
-   * The event that the feed shows under this id, without its time, or null if it shows none. That
-   * of an {@link OrderCancelled} needs other entries, so the feed makes it.
+   * Returns the feed's event for this entry, with the given id and without a time. Returns null if
+   * the entry has no event. An {@link OrderCancelled} also returns null: its event depends on other
+   * entries, so the feed builds that event itself.
    */
   default @Nullable FeedEvent event(String id, JournalRecord.Stamp stamp) {
     return null;
   }
 
-  /** Whether a restore has added this entry. All such entries of one restore have one index. */
+  /**
+   * Returns whether a restore has added this entry. All entries that one restore adds have the same
+   * Raft index.
+   */
   default boolean fromRestore() {
     return false;
   }
 
-  /** See {@link ByteBudget}. */
+  /** Returns the size of this entry for a {@link ByteBudget}. */
   default int bytes() {
     return ByteBudget.FIXED;
   }
 
-  /** All replicas know checkouts, or a restored store has begun to run. */
+  /**
+   * Marks a beginning. It is the first record of the journal, which is written once all replicas
+   * support checkouts. It is also written when a restored store begins to run.
+   */
   record Begun() implements JournalEntry {}
 
   /** The store was restored. Changes after the previous record may have been lost. */
@@ -98,7 +113,10 @@ public sealed interface JournalEntry
     }
   }
 
-  /** All replicas know this {@link FeatureLevel}, which is above that of checkouts. */
+  /**
+   * The store has risen to this {@link FeatureLevel}, which all replicas support. Only levels above
+   * {@link FeatureLevel#CHECKOUTS} are recorded in this way.
+   */
   @CborTag(0)
   record LevelRaised(int level) implements JournalEntry {}
 }

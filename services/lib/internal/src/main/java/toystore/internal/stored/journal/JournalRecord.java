@@ -23,19 +23,21 @@ import toystore.internal.stored.order.LoggedOrder;
 
 /**
  * One record of the journal, which the order replicas keep beside the orders. A record never
- * changes, and its move is understood without any other. {@link StoredRecord} is its encoding.
+ * changes. Its effect on the stock can be computed without reading any other record. {@link
+ * StoredRecord} is its encoding.
  *
  * @param number 0, 1, 2, … without gaps
- * @param orders the number of orders before this record, which gives its place in the feed
+ * @param orders the number of orders before this record, which determines the record's position
+ *     among the orders in the feed
  * @param hash the running hash of the journal, in lower-case hex
  */
 public record JournalRecord(long number, Stamp stamp, long orders, JournalEntry entry, String hash)
     implements CborValue {
   /**
-   * The entry of the order log that made a record.
+   * The index and the times of the entry of the order log that created a record.
    *
-   * @param timeMs the time of the log
-   * @param wallMs the wall clock of the leader, which is only for people
+   * @param timeMs the time on the clock of the order log
+   * @param wallMs the time on the leader's wall clock, which is meant for people to read
    */
   public record Stamp(long logIndex, long timeMs, long wallMs) {}
 
@@ -49,12 +51,15 @@ public record JournalRecord(long number, Stamp stamp, long orders, JournalEntry 
     return in.record(StoredRecord.class).record();
   }
 
-  /** Whether {@link #read} would find an {@link OrderCancelled}. This takes far less time. */
+  /**
+   * Returns whether an encoded record contains an {@link OrderCancelled}. This is much faster than
+   * decoding the record with {@link #read}.
+   */
   public static boolean isCancellation(byte[] encoded) throws IOException {
     return StoredRecord.isCancellation(encoded);
   }
 
-  /** The line of this record in a backup. */
+  /** Encodes this record as JSON, for one line of a backup's journal file. */
   public byte[] toJson() {
     return Json.toJson(StoredRecord.of(this));
   }
@@ -64,7 +69,10 @@ public record JournalRecord(long number, Stamp stamp, long orders, JournalEntry 
     return Json.fromJson(line.getBytes(UTF_8), StoredRecord.class).record();
   }
 
-  /** This record with the running hash that follows from the hash of the previous record. */
+  /**
+   * Returns this record with its running hash computed from {@code before}, the hash of the
+   * previous record.
+   */
   public JournalRecord after(RunningHash hasher, String before) {
     ByteBuffer bytes = ByteBuffer.wrap(CborWriter.bytes(withHash("")));
     return withHash(RunningHash.hex(hasher.next(HexFormat.of().parseHex(before), bytes)));
@@ -74,19 +82,22 @@ public record JournalRecord(long number, Stamp stamp, long orders, JournalEntry 
     return new JournalRecord(number, stamp, orders, entry, newHash);
   }
 
-  /** What this record does to the stock. */
+  /** Returns the change of stock that this record causes. */
   public StockMove move() {
     return entry.move(orders);
   }
 
-  /** The number of orders after this record. Each line that is sold becomes an order. */
+  /**
+   * Returns the total number of orders once this record is applied. Each line that the record sells
+   * becomes one order.
+   */
   public long ordersAfter() {
     StockMove move = move();
     return move.way().sold() > 0 ? orders + move.lines().size() : orders;
   }
 
   /**
-   * One of the orders that this record places.
+   * Builds the order with this number, which must be one of the orders that this record places.
    *
    * @param before the running hash of the previous order
    */
@@ -111,11 +122,14 @@ public record JournalRecord(long number, Stamp stamp, long orders, JournalEntry 
     return withHash.apply(withHash.apply("").hashAfter(hasher, before));
   }
 
-  /** See {@link ByteBudget}. */
+  /** Returns the size of this record for a {@link ByteBudget}. */
   public int bytes() {
     return entry.bytes();
   }
 
-  /** Consecutive records. Only an empty page is the last one. */
+  /**
+   * A page of consecutive records. Only an empty page marks the end of the journal; a short page
+   * does not.
+   */
   public record Page(List<JournalRecord> records) implements CborRecord {}
 }

@@ -22,38 +22,47 @@ import toystore.internal.stored.order.OrdersSince;
 import toystore.protocol.api.PoolUse;
 
 /**
- * A cancellation with its order, which may be archived later.
+ * A journal entry for a cancellation. It contains a copy of the order's data, because the order
+ * itself may be archived later.
  *
- * @param refund null if the store did not know tickets yet
+ * @param refund null in a record from before the store supported tickets
  */
 public record OrderCancelled(
     RequestKey key, BoughtOrder from, Cancellation cancellation, @Nullable RefundRow refund)
     implements JournalEntry {
 
-  /** Names the cancelled units of an order, and the list of its cancellations. */
+  /**
+   * Returns the id under which the journal's index keeps the number of an order's cancelled units,
+   * and the list of the order's cancellations.
+   */
   public static UUID of(long order) {
     return CheckoutIds.of("order", Long.toString(order));
   }
 
-  /** The money that the buyer gets back. */
+  /** Returns the amount that this record refunds. */
   public long cents() {
     return refund == null
         ? from.order().unitPriceCents() * cancellation.quantity()
         : refund.cents();
   }
 
-  /** Whether staff have yet to pay this money when the record is made. */
+  /**
+   * Returns whether staff still had to pay this amount to the buyer when the record was created.
+   */
   public boolean isOwed() {
     return refund != null && PaidBy.OWED.equals(refund.paidBy());
   }
 
-  /** The cents of all parts of the refund that this record begins. */
+  /**
+   * Returns the amount of the whole refund that begins with this record. A refund with several
+   * payers has one record for each part.
+   */
   public long wholeCents() {
     Paid parts = refund == null ? null : refund.parts();
     return parts == null ? cents() : parts.total();
   }
 
-  /** The record with the next part of this refund. */
+  /** Returns the entry for the next part of this refund, which another payer pays. */
   public OrderCancelled rest(String label, long cents) {
     return new OrderCancelled(
         key.ofNextPart(),
@@ -64,9 +73,10 @@ public record OrderCancelled(
   }
 
   /**
-   * The {@link #refund}, also for a cancellation that has none.
+   * Returns {@link #refund}, or builds an equivalent row for an old record that has none.
    *
-   * @param number counts the order's cancellations up to this one
+   * @param number supplies the position of this cancellation among the order's cancellations,
+   *     beginning with 1
    */
   public RefundRow row(IntSupplier number) {
     return refund != null
@@ -94,7 +104,7 @@ public record OrderCancelled(
         .in(refund == null ? null : refund.exchange());
   }
 
-  /** The cancelled units of pools. */
+  /** Returns the units of each pool that the cancelled tickets had taken. */
   public List<PoolShare> shares() {
     return requireNonNullElse(from.uses(), List.<PoolUse>of()).stream()
         .map(use ->

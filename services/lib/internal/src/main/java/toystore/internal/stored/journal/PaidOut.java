@@ -10,19 +10,25 @@ import toystore.internal.stored.checkout.CheckoutIds;
 import toystore.internal.stored.checkout.RequestKey;
 import toystore.protocol.api.Payout;
 
-/** Staff have paid all that an order was owed. A part by card follows as a record of its own. */
+/**
+ * A journal entry for a payout: staff have paid the buyer all the refunds that were still owed for
+ * an order. If a part was paid by card, that part is stored in a second record.
+ */
 @CborTag(21)
 public record PaidOut(RequestKey key, long order, long cents, String paidBy, @Nullable String by)
     implements JournalEntry {
-  /** Names the list of all payouts. */
+  /** The id under which the journal's index keeps the list of all payouts. */
   public static final UUID ALL = CheckoutIds.of("payouts");
 
-  /** Names the cents that an order is owed, and the list of its payouts. */
+  /**
+   * Returns the id under which the journal's index keeps the cents that are owed for an order, and
+   * the list of the order's payouts.
+   */
   public static UUID of(long order) {
     return CheckoutIds.of("owed", Long.toString(order));
   }
 
-  /** What clients see of a record with a payout. */
+  /** Returns the payout in a record as the API shows it. */
   public static Payout view(JournalRecord record) {
     PaidOut paid = (PaidOut) record.entry();
     String time = Instant.ofEpochMilli(record.stamp().wallMs()).toString();

@@ -14,7 +14,8 @@ import toystore.internal.stored.checkout.StockMove;
 import toystore.protocol.api.CallOffState;
 
 /**
- * A call-off after one of its steps. The catalog follows this record, and closes the pool.
+ * A journal entry with the state of a call-off after one of its steps. The catalog closes the pool
+ * when it applies this record.
  *
  * @param first the number of the record with which this call-off began
  */
@@ -32,20 +33,30 @@ public record PoolCalledOff(
   private static final int LABEL_BYTES = 16;
 
   /**
-   * What the first request has found.
+   * The facts that were recorded when the call-off began.
    *
-   * @param amounts false in an old call-off that refunds the price, and notes nothing as owed
+   * @param amounts whether the call-off refunds the tickets' value, and records the money that
+   *     staff owe. It is false in a call-off of an old release, which refunds the price and records
+   *     nothing as owed
    * @param archived the number of archived orders, which get no refund
    * @param waiting the length of the pool's queue
    */
   public record Start(long wallMs, boolean amounts, long archived, int waiting) {}
 
-  /** The value of {@code once} in the refunds for a pool, whose name can be too long for that. */
+  /**
+   * Returns the label that a call-off of this pool puts into the field {@code once} of its refunds,
+   * so that no order is refunded twice. The label contains a hash of the pool's name, because the
+   * name itself can be too long for that field.
+   */
   public static String label(String pool) {
     return LABEL_START + HexFormat.of().formatHex(Sha256.of(pool.getBytes(UTF_8)), 0, LABEL_BYTES);
   }
 
-  /** Names the number of a pool's newest record, and the list of each call-off's first one. */
+  /**
+   * Returns the id under which the journal's index keeps the call-offs of the pool with this {@link
+   * #label}. The index has the number of the pool's newest call-off record, and a list with the
+   * first record of each call-off.
+   */
   public static UUID withLabel(String label) {
     return CheckoutIds.of("call-off", label);
   }

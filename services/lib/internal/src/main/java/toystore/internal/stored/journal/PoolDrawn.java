@@ -6,7 +6,8 @@ import toystore.protocol.api.Draw;
 import toystore.protocol.api.FeedEvent;
 
 /**
- * A draw has given the early checkouts of a queue their places.
+ * A journal entry for a draw: when the pool opened, the checkouts that were already waiting in its
+ * queue got their positions at random.
  *
  * @param openings how often the catalog had opened the pool
  */

@@ -13,13 +13,16 @@ import toystore.internal.stored.token.TokenTable;
 import toystore.protocol.api.Added;
 
 /**
- * What a store closes and brings back if it continues from a journal that may lack its end.
+ * The effects of restoring a journal that may lack its newest records. A restore closes the
+ * checkouts that were reserved or waiting, and makes the journal's access tokens valid again.
  *
- * @param closed the checkouts that were reserved, oldest first
- * @param tokens the names of the valid tokens, or null if the log has not taken them over
+ * @param closed the reserved checkouts that the restore closes, oldest first
+ * @param tokens the names of the valid tokens, or null if the store still kept its tokens in files
+ *     and not in the journal
  * @param tokenChanges the ids of all changes of tokens in the journal
- * @param waiting the number of checkouts that lose their place in a queue
- * @param keepsCodes whether the journal has the secret of the tickets
+ * @param waiting the number of checkouts that lose their position in a queue
+ * @param keepsCodes whether the journal contains the secret from which the codes of tickets are
+ *     derived, so that the codes stay valid
  */
 public record RestoreEffects(
     List<Reservation> closed,
@@ -28,18 +31,22 @@ public record RestoreEffects(
     long waiting,
     @Added boolean keepsCodes) {
 
-  /** What a shop needs to find the payment of a checkout. */
+  /** A reserved checkout, with the fields that a shop needs to find its payment. */
   public record Reservation(
       UUID id, BigDecimal total, @Nullable String customer, @Nullable String reference) {}
 
-  /** The effects if the tokens with these names stay revoked. */
+  /** Returns these effects without the named tokens, which stay revoked after the restore. */
   public RestoreEffects without(List<String> revoked) {
     List<String> valid =
         tokens == null ? null : tokens.stream().filter(name -> !revoked.contains(name)).toList();
     return new RestoreEffects(closed, valid, tokenChanges, waiting, keepsCodes);
   }
 
-  /** Reads a journal from its beginning. The records of the restore may end it, or be missing. */
+  /**
+   * Computes the effects from the records of a journal, which must be added from the first record
+   * on. The result is the same whether or not the restore has already appended its own records to
+   * the journal.
+   */
   public static final class Reader {
     private final Map<UUID, Reservation> open = new LinkedHashMap<>();
     private final List<UUID> justClosed = new ArrayList<>();
@@ -52,7 +59,8 @@ public record RestoreEffects(
     public void add(JournalRecord record) {
       JournalEntry entry = record.entry();
       if (!entry.fromRestore()) {
-        // The store has run since the restore that closed these.
+        // The store has run since the last restore. So the checkouts which that restore ended are
+        // not effects of the current restore.
         justClosed.forEach(open::remove);
         justClosed.clear();
         waiting -= justLeft;
@@ -83,7 +91,10 @@ public record RestoreEffects(
       }
     }
 
-    /** The effects at a time of the wall clock, at which replaced secrets may have ended. */
+    /**
+     * Returns the effects at a wall-clock time. The time matters because a replaced token stays
+     * valid only for a limited period.
+     */
     public RestoreEffects effects(long wallMs) {
       return new RestoreEffects(
           List.copyOf(open.values()),

@@ -14,8 +14,9 @@ import toystore.protocol.api.Added;
 import toystore.protocol.api.Coded;
 
 /**
- * The released form of a {@link JournalRecord} in H2, in messages, under the running hash and in
- * backups. A new kind of entry travels in {@code entry}, and needs no change here.
+ * The stored form of a {@link JournalRecord}, which must not change. It is used in H2, in messages,
+ * as the input of the running hash, and in backups. A new kind of entry is stored in the field
+ * {@code entry}, and needs no change to this class.
  */
 record StoredRecord(
     long number,
@@ -29,7 +30,7 @@ record StoredRecord(
     @Added @Nullable TokenChange tokens,
     @Added @Nullable JournalEntry entry)
     implements CborRecord {
-  /** CBOR has the positions of these constants, and JSON has their names. */
+  /** The kind of a record. CBOR stores the ordinal of a constant, and JSON stores its name. */
   enum Kind implements Coded {
     BEGUN,
     RESERVED,
@@ -56,7 +57,10 @@ record StoredRecord(
   record Cancelled(
       BoughtOrder from, Cancellation cancellation, @Added @Nullable RefundRow refund) {}
 
-  /** Looks only at the kind, which is the fourth field. */
+  /**
+   * Returns whether an encoded record is a cancellation. Decodes only the kind, which is the fourth
+   * field.
+   */
   static boolean isCancellation(byte[] encoded) throws IOException {
     long kind = CborReader.numberAt(encoded, 3);
     return kind == Kind.RETURNED.code() || kind == Kind.WRITTEN_OFF.code();
@@ -100,9 +104,10 @@ record StoredRecord(
   }
 
   /**
-   * The record that has this form.
+   * Converts this stored form into the record.
    *
-   * @throws IOException if a field of its kind is missing, or another one has a value
+   * @throws IOException if a field that the kind needs is missing, or a field that it does not use
+   *     has a value
    */
   JournalRecord record() throws IOException {
     JournalEntry found =

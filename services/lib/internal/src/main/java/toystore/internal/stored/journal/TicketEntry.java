@@ -8,7 +8,7 @@ import toystore.protocol.api.Added;
 import toystore.protocol.api.FeedEvent;
 import toystore.protocol.api.TicketEvent;
 
-/** A change of one ticket. No entry has a code. */
+/** A journal entry for a change of one ticket. The entries never contain the ticket's code. */
 public sealed interface TicketEntry extends JournalEntry {
   @Override
   RequestKey key();
@@ -17,25 +17,34 @@ public sealed interface TicketEntry extends JournalEntry {
 
   int unit();
 
-  /** The place of an admission or its undo. A replacement has none. */
+  /**
+   * Returns the door of an admission or of its undo. Returns null for the replacement of a code.
+   */
   default @Nullable String at() {
     return null;
   }
 
-  /** The name of the client, if it had one. */
+  /** Returns the name of the client that made the change, or null if the client had no name. */
   @Nullable String by();
 
-  /** Null unless this entry repeats a change that a restore has dropped. */
+  /**
+   * Returns null for a new change. After a restore, the leader repeats the changes of tickets that
+   * the restore has dropped. For such a repetition, returns the record that first made the change.
+   */
   @Nullable Original original();
 
   /**
-   * The record that first made a change. A repetition keeps its time and its code.
+   * Identifies the record that first made a change. A repetition after a restore uses these values,
+   * so that the change keeps its time, and a replaced ticket keeps its new code.
    *
    * @param hash the running hash of that record
-   * @param wallMs the leader's wall clock at that record
+   * @param wallMs the time of that record on the leader's wall clock
    */
   record Original(String hash, long wallMs) {
-    /** The record that first made the change in this one, which may be this record itself. */
+    /**
+     * Returns the original of the change in a record. If the change is not a repetition, the
+     * original is the record itself.
+     */
     public static Original of(JournalRecord record) {
       Original earlier = record.entry() instanceof TicketEntry entry ? entry.original() : null;
       return earlier == null ? new Original(record.hash(), record.stamp().wallMs()) : earlier;
@@ -44,11 +53,14 @@ public sealed interface TicketEntry extends JournalEntry {
 
   @Override
   default int bytes() {
-    // The name of a place and that of a client are short.
+    // A fixed size is enough, because the names of a door and of a client are short.
     return 3 * ByteBudget.FIXED;
   }
 
-  /** The ticket has got in at a pool, of which it took this many places. */
+  /**
+   * The ticket was admitted at the door of the pool {@code at}. {@code places} is the number of
+   * units that the ticket took from that pool, and so the number of people that it admits.
+   */
   @CborTag(6)
   record TicketAdmitted(
       RequestKey key,
@@ -66,7 +78,7 @@ public sealed interface TicketEntry extends JournalEntry {
     }
   }
 
-  /** The ticket can be admitted at this place again. */
+  /** An admission was undone, so the ticket can be admitted at this door again. */
   @CborTag(7)
   record TicketUndone(
       RequestKey key,
@@ -85,7 +97,8 @@ public sealed interface TicketEntry extends JournalEntry {
   }
 
   /**
-   * The ticket has a new code, which depends on the running hash of this record or its original.
+   * The ticket's code was replaced. The new code is derived from the running hash of this record,
+   * or from the hash in {@code original} if that is set.
    */
   @CborTag(8)
   record TicketReplaced(

@@ -5,9 +5,12 @@ import toystore.internal.stored.checkout.RequestKey;
 import toystore.internal.stored.token.TokenChange;
 import toystore.internal.stored.token.TokenTable;
 
-/** The access tokens have changed. */
+/** A journal entry for a change of the access tokens. */
 public record TokensChanged(TokenChange change) implements JournalEntry {
-  /** The tokens after any record. */
+  /**
+   * Applies a record to a table of tokens. Returns the table unchanged if the record is of another
+   * kind.
+   */
   public static TokenTable after(TokenTable before, JournalRecord record) {
     return record.entry() instanceof TokensChanged made
         ? before.after(made.change(), record.stamp().wallMs(), record.orders(), record.hash())

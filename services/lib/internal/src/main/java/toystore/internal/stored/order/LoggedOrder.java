@@ -16,8 +16,9 @@ import toystore.internal.text.ProductName;
 import toystore.protocol.api.Added;
 
 /**
- * A row of the order log, which never changes. Its fields are the columns in H2 and in a backup,
- * and what a page of missed orders and {@code GET /log} contain.
+ * An order as the order log stores it. The row never changes. Its fields are the columns in H2 and
+ * in a backup. {@code GET /log} returns the same fields, and so do the pages with which a replica
+ * fetches orders that it has missed.
  *
  * @param placedAtMs the wall clock of the leader that proposed the order, in milliseconds since
  *     1970
@@ -38,8 +39,9 @@ public record LoggedOrder(
     implements PlacedOrder {
 
   /**
-   * The running hash that this order must have, as {@code README.txt} of a backup describes it. It
-   * covers added fields without a change to this method.
+   * Computes the running hash that this order must have, as the {@code README.txt} of a backup
+   * describes it. A field that is later added with {@code @Added} is included in the hash
+   * automatically.
    *
    * @param before the running hash of the previous order
    */
@@ -79,13 +81,14 @@ public record LoggedOrder(
     return purchase().equals(purchase);
   }
 
-  /** The purchase that placed this order. */
+  /** Returns the purchase that placed this order. */
   public PurchaseRequest purchase() {
     return new PurchaseRequest(orderId, canonicalName(), quantity);
   }
 
   /**
-   * The name that the catalog uses. Orders from older versions can contain names in other forms.
+   * Returns the product's name in the normalized form that the catalog uses. Orders from older
+   * versions can contain names that are not normalized.
    */
   private String canonicalName() {
     return ProductName.canonical(name);

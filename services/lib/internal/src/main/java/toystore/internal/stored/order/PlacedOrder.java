@@ -4,21 +4,27 @@ import java.util.UUID;
 import toystore.internal.id.OrderProof;
 import toystore.internal.message.purchase.PurchaseRequest;
 
-/** What the decisions about purchases and holds need to know of an order, archived or not. */
+/**
+ * The facts about an order that are needed to decide purchases and holds. They are available even
+ * if the order is archived.
+ */
 public interface PlacedOrder {
   long number();
 
   UUID orderId();
 
-  /** The version of the product after the hold of this order. */
+  /** Returns the version that the product had after the hold for this order. */
   long productVersion();
 
-  /** See {@link OrderProof}. */
+  /** Returns the proof of this order; see {@link OrderProof}. */
   String proof();
 
-  /** Whether this order refers to the hold. */
+  /** Returns whether this order was placed with the given hold. */
   boolean refersTo(UUID hold);
 
-  /** Whether a purchase with the id of this order requests the same as the one that placed it. */
+  /**
+   * Returns whether a purchase with this order's id asks for the same product and quantity as the
+   * purchase that placed the order.
+   */
   boolean matches(PurchaseRequest purchase);
 }

@@ -18,15 +18,18 @@ import toystore.protocol.api.Added;
 import toystore.protocol.api.Basket;
 
 /**
- * A request of the order leader to hold all lines of a basket, or none.
+ * A request of the order leader to the catalog to hold either all lines of a basket or none.
  *
- * @param keyId the key of the only record that may use this hold
- * @param claims what the customer has or wants besides this basket; a line without a claim has
- *     none. If null, only the order log checks limits, as older replicas expect
- * @param poolClaims likewise for pools, as far as the leader knows them
+ * @param keyId the key of the only journal record that may use this hold
+ * @param claims the customer's other units of the basket's products, with which the catalog checks
+ *     the limits for each customer. A line without a claim has no other units. If the list is null,
+ *     the catalog checks no limits and only the order log does, as older replicas expect
+ * @param poolClaims the customer's other units of the pools that the basket uses, as far as the
+ *     leader knows these pools
  * @param orLess whether a total below the expected one is accepted
  * @param inTurn see {@link #hasTurn}
- * @param brought the units of the old tickets of an exchange. Only further ones are held
+ * @param brought for an exchange, the units of the old tickets. The catalog holds only the units
+ *     that the basket needs beyond these
  */
 public record BasketHold(
     UUID holdId,
@@ -51,10 +54,11 @@ public record BasketHold(
   }
 
   /**
-   * The customer's other units of the product in one line.
+   * The units of one line's product that the customer has or wants apart from this basket.
    *
-   * @param owned the units that count against a limit
-   * @param pending the units that earlier baskets of the same batch want
+   * @param line the index of the line
+   * @param owned the units that the customer already has, and that count against a limit
+   * @param pending the units that the customer's earlier baskets in the same batch ask for
    */
   public record Claim(int line, long owned, long pending) {}
 
@@ -62,15 +66,18 @@ public record BasketHold(
   public record PoolClaim(String name, long owned, long pending) {}
 
   /**
-   * Whether the leader has checked the queues. Without this, a basket with a pool that has a queue
-   * gets {@link NotInTurn}. Releases have stored only true or nothing, and the recordings of their
-   * bytes also have false, which has always counted as true.
+   * Returns whether the leader has checked that the queues allow this basket to take units. If it
+   * has not, the catalog answers {@link NotInTurn} for a basket that uses a pool with a queue.
+   *
+   * <p>Any value of {@code inTurn} other than null counts as true. Releases have stored only true
+   * or null. The recorded bytes in the compatibility tests also contain false, which has always
+   * counted as true.
    */
   public boolean hasTurn() {
     return inTurn != null;
   }
 
-  /** See {@link ByteBudget}. */
+  /** Returns the size of this request for a {@link ByteBudget}. */
   public int bytes() {
     return ByteBudget.FIXED
         + ExchangeLink.bytes(brought)
@@ -103,27 +110,36 @@ public record BasketHold(
         holdId, keyId, lines, hasCustomer, expectedCents, ofLines, ofPools, less, turn, units);
   }
 
-  /** What this basket needs of a stock. */
+  /**
+   * Returns the units that this basket needs of each product and pool. {@code stock} looks these up
+   * by name.
+   */
   public Demand demand(Function<String, @Nullable Article> stock) {
     return new Demand(lines, hasCustomer, stock).less(brought);
   }
 
-  /** The hold of one line. */
+  /** Returns the hold for the line at this index. */
   public Hold line(int index) {
     return part(index, lines.get(index).name(), lines.get(index).quantity());
   }
 
-  /** The hold of one line or pool. An exchange can hold 0 units. */
+  /**
+   * Returns the hold for one line or pool. In an exchange, the hold has 0 units if the old tickets
+   * cover the need.
+   */
   public Hold part(int index, String name, int units) {
     return new Hold(
         CheckoutIds.line(holdId, index), name, Demand.further(name, units, brought), keyId);
   }
 
   /**
-   * One call to the catalog, which applies the moves, then the releases, then the holds.
+   * One call of the order leader to the catalog. The catalog first applies the stock changes in
+   * {@code moves}, then releases holds, and then decides the new holds.
    *
-   * @param released holds of lines that no record will ever use
-   * @param ownedForMs the sender knows nothing of older holds, such as those of its predecessors
+   * @param released the ids of holds that no journal record will ever use
+   * @param ownedForMs for how many milliseconds the sender has kept track of its holds. It will not
+   *     report the outcomes of older holds, such as those of earlier leaders, so the catalog must
+   *     ask the order log to decide them
    */
   public record Batch(
       StockMove.Page moves, List<UUID> released, List<BasketHold> holds, long ownedForMs)
@@ -132,7 +148,8 @@ public record BasketHold(
   /**
    * The answers to a batch, one for each hold.
    *
-   * @param followed the number of records whose moves every front end shows
+   * @param followed the number of journal records whose stock changes the catalog has applied, and
+   *     that are visible at every front end
    */
   public record Answers(long logTimeMs, long followed, List<Answer> answers)
       implements CborRecord {}
@@ -150,8 +167,8 @@ public record BasketHold(
   public record Denied(CheckoutAnswer why) implements Answer {}
 
   /**
-   * Nothing is held, because the leader did not know of a queue. It learns of the queue before the
-   * request is repeated.
+   * Nothing is held, because the basket uses a pool with a queue that the order leader did not know
+   * about. The leader learns of the queue before the request is repeated.
    */
   @CborTag(2)
   public record NotInTurn() implements Answer {}
@@ -163,6 +180,6 @@ public record BasketHold(
    */
   public record Quote(long unitPriceCents, long version, long limit) {}
 
-  /** The held units of one pool, and its limit as in {@link Quote}. */
+  /** The held units of one pool, and the pool's limit for each customer as in {@link Quote}. */
   public record HeldPool(PoolShare share, long limit) {}
 }

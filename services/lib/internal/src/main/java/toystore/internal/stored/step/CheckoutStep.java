@@ -13,11 +13,13 @@ import toystore.protocol.api.Added;
 import toystore.protocol.api.Refusal;
 
 /**
- * A request in the order log, with what the leader has found out for it.
+ * A request about a checkout or a cancellation as the order log stores it, together with the data
+ * that the leader has collected to decide it.
  *
  * @param held the units that the catalog holds for the request
  * @param bought the order that the request cancels
- * @param cause why a late payment has no hold
+ * @param cause for a request that confirms an expired checkout, why the catalog could not hold the
+ *     units again
  */
 public record CheckoutStep(
     CheckoutRequest request,
@@ -31,10 +33,12 @@ public record CheckoutStep(
   }
 
   /**
-   * A granted hold.
+   * A hold that the catalog has granted.
    *
-   * @param askedAtMs a time that the log had reached before the leader asked for the hold
+   * @param askedAtMs a time that the clock of the order log had reached before the leader asked for
+   *     the hold
    * @param random 128 secret bits for the id of a new checkout
+   * @param terms the quote for each line: the price, version and limit at which the line is held
    */
   public record Held(
       UUID holdId,
@@ -47,14 +51,14 @@ public record CheckoutStep(
       this(holdId, askedAtMs, random, terms, null);
     }
 
-    /** The ids of the holds of all lines and pools. */
+    /** Returns the ids of the holds of all lines and pools. */
     public List<UUID> holds() {
       return IntStream.range(0, terms.size() + (pools == null ? 0 : pools.size()))
           .mapToObj(i -> CheckoutIds.line(holdId, i))
           .toList();
     }
 
-    /** The units of pools, or null if there are none. */
+    /** Returns the held units of pools, or null if the basket uses no pools. */
     public @Nullable List<PoolShare> shares() {
       return pools == null ? null : pools.stream().map(BasketHold.HeldPool::share).toList();
     }

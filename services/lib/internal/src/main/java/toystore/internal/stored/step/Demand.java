@@ -22,15 +22,19 @@ import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Refusal;
 
 /**
- * What a basket needs of products and pools, and what stands in its way. The catalog decides holds
- * with it, and the order leader plans turns with it.
+ * Computes the units that a basket needs of each product and pool, and the reasons why the basket
+ * cannot have them. The catalog uses this class to decide holds, and the order leader uses it to
+ * plan turns.
  */
 public final class Demand {
 
-  /** With more, a basket would not fit into a message ({@link ByteBudget}). */
+  /**
+   * The most uses of pools in one basket, where a pool counts once for each line that uses it. With
+   * more uses, a basket would not fit into a message ({@link ByteBudget}).
+   */
   private static final int MAX_USES = 8 * Basket.MAX_LINES;
 
-  /** Units of a product or of a pool. */
+  /** The number of units that the basket needs of one product or pool. */
   public record Need(Article article, int units) {}
 
   private final List<Need> needs = new ArrayList<>();
@@ -38,7 +42,7 @@ public final class Demand {
   private final @Nullable CheckoutAnswer problem;
   private long totalCents;
 
-  /** Looks up a basket in which no product occurs twice. */
+  /** Looks up the products and pools of a basket. No product may occur twice in the basket. */
   public Demand(
       List<Basket.Line> lines, boolean hasCustomer, Function<String, @Nullable Article> stock) {
     Map<String, List<PoolShare.Part>> parts = new LinkedHashMap<>();
@@ -83,7 +87,8 @@ public final class Demand {
     for (Map.Entry<String, List<PoolShare.Part>> used : parts.entrySet()) {
       Article pool = stock.apply(used.getKey());
       if (pool == null || pool.retired()) {
-        // Only a catalog with older files has a product without its pool.
+        // A product's pool can be missing or retired only if the catalog runs on an older copy of
+        // its files.
         return new CheckoutAnswer.Barred(Refusal.Reason.CLOSED, used.getKey(), null);
       }
       if (pool.unitsPerCustomer() > 0 && !hasCustomer) {
@@ -111,7 +116,10 @@ public final class Demand {
         new ApiProblem(400, "one request can take at most " + most + "; split it"));
   }
 
-  /** Lowers the {@link #needs} by the units that the buyer brings. The shares stay whole. */
+  /**
+   * Lowers the {@link #needs} by the units of the old tickets that the buyer hands in for an
+   * exchange. The {@link #shares} are not lowered.
+   */
   Demand less(@Nullable List<Basket.Line> brought) {
     if (brought != null) {
       needs.replaceAll(
@@ -124,19 +132,26 @@ public final class Demand {
     return Math.max(0, units - ExchangeLink.unitsOf(name, brought));
   }
 
-  /** Why no stock could serve this basket, or null. The other methods need null here. */
+  /**
+   * Returns the refusal for a basket that is invalid however much stock there is, or null if it is
+   * valid. The results of the other methods are meaningful only if this returns null.
+   */
   public @Nullable CheckoutAnswer problem() {
     return problem;
   }
 
   /**
-   * One need for each line, and then one for each of the {@link #shares}. Each has its own hold.
+   * Returns one need for each line, followed by one need for each pool in {@link #shares}. Each
+   * need gets its own hold.
    */
   public List<Need> needs() {
     return needs;
   }
 
-  /** The pools in the order of their first mention. */
+  /**
+   * Returns the units that the basket takes from each pool, in the order in which the lines first
+   * use the pools.
+   */
   public List<PoolShare> shares() {
     return shares;
   }
@@ -146,8 +161,9 @@ public final class Demand {
   }
 
   /**
-   * The pools with a queue of which this basket needs units. An exchange can have to obey further
-   * queues, which only the order leader checks.
+   * Returns the pools that have a queue and from which this basket needs units. An exchange can
+   * also be subject to the queues of pools from which it needs no additional units. Only the order
+   * leader checks those queues.
    */
   public List<Article> queues() {
     return shares.isEmpty()
@@ -159,7 +175,10 @@ public final class Demand {
             .toList();
   }
 
-  /** What has closed, or else what opens last, or null if everything is open. */
+  /**
+   * Returns the refusal if a product or pool of the basket is not on sale, or null if all are open.
+   * The refusal names one that has closed, or otherwise the one that opens last.
+   */
   public CheckoutAnswer.@Nullable Barred outOfTime() {
     CheckoutAnswer.Barred last = null;
     long lastMs = -1;
@@ -176,17 +195,22 @@ public final class Demand {
     return last;
   }
 
-  /** The needs that exceed what is on hand. */
+  /** Returns the needs that exceed the units on hand. */
   public List<Refusal.Line> shortage() {
     return beyond(Article::onHand);
   }
 
-  /** Whether there would be no shortage if all open holds were released. */
+  /** Returns whether there would be no shortage if all open holds were released. */
   public boolean holdsMayCover() {
     return beyond(article -> article.onHand() + article.held()).isEmpty();
   }
 
-  /** The needs that pass a limit, given the customer's other units by name. */
+  /**
+   * Returns the needs that would exceed a limit for each customer.
+   *
+   * @param owned returns the units that the customer already has of the product or pool with a
+   *     given name
+   */
   public List<Refusal.Line> overLimit(ToLongFunction<String> owned) {
     return beyond(article ->
         article.unitsPerCustomer() == 0
@@ -194,7 +218,7 @@ public final class Demand {
             : Math.max(0, article.unitsPerCustomer() - owned.applyAsLong(article.name())));
   }
 
-  /** The needs that exceed the available units. */
+  /** Returns the needs that exceed the available units. */
   public List<Refusal.Line> beyond(ToLongFunction<Article> available) {
     List<Refusal.Line> lines = new ArrayList<>();
     for (Need need : needs) {
@@ -207,7 +231,7 @@ public final class Demand {
   }
 
   /**
-   * Whether the total is not the expected one.
+   * Returns whether the total differs from the expected total, if the request has one.
    *
    * @param orLess whether a lower total is accepted
    */

@@ -10,24 +10,28 @@ import toystore.internal.stored.checkout.CheckoutRequest;
 import toystore.internal.stored.checkout.QueueEntry;
 
 /**
- * What the order leader has planned for the queues, as one entry of the order log.
+ * One round of the queues, as a single entry of the order log. It contains the order leader's plan:
+ * which pools get their draw, which checkouts get their turn or enter a queue, and which checkouts
+ * expire.
  *
- * @param revision the state of the queues on which the plan rests. In any other state, the round
- *     has no effect
- * @param ends the numbers of waiting checkouts that expire, unless a step fails
- * @param steps each counts on the ones before it, so none follows one that fails
+ * @param revision the revision of the queues on which the plan is based. If the queues have another
+ *     revision when the entry is applied, the round has no effect
+ * @param ends the numbers of the waiting checkouts that expire. They expire only if no step fails
+ * @param steps the steps in their order. Each step was planned on the assumption that the earlier
+ *     steps succeed, so the round stops at the first step that fails
  */
 public record QueueRound(long revision, List<Opening> draws, List<Long> ends, List<Step> steps)
     implements CborRecord {
 
   /**
-   * A pool has opened.
+   * A pool has opened, so its waiting checkouts get their positions in a random draw with this
+   * seed.
    *
-   * @param openings how often the catalog has opened it
+   * @param openings how often the catalog has opened the pool
    */
   public record Opening(String pool, String seed, long openings) {}
 
-  /** A turn or a request. */
+  /** One step of a round: the turn of a waiting checkout, or the decision about a new request. */
   public sealed interface Step extends CborRecord {}
 
   /** Reserves the waiting checkout with this number. */
@@ -35,7 +39,7 @@ public record QueueRound(long revision, List<Opening> draws, List<Long> ends, Li
   public record Turn(long number, CheckoutStep.Held held) implements Step {}
 
   /**
-   * Lets a basket wait.
+   * Puts a new checkout into a queue.
    *
    * @param random 128 secret bits for the id of the checkout
    * @param prices the price of each line, in cents
@@ -46,18 +50,19 @@ public record QueueRound(long revision, List<Opening> draws, List<Long> ends, Li
       implements Step {}
 
   /**
-   * Decides a request that need not wait.
+   * Decides a new request that does not have to wait.
    *
-   * @param entry null unless the request was willing to wait, so that this is its turn
+   * @param entry set if the request was willing to wait, in which case this step counts as its
+   *     turn; otherwise null
    */
   @CborTag(2)
   public record Pass(CheckoutStep step, @Nullable QueueEntry entry) implements Step {}
 
   /**
-   * What the log has made of a round.
+   * The result of applying a round.
    *
-   * @param asPlanned false if the revision was another one, or a step has failed
-   * @param answers one for each step up to the first that has failed
+   * @param asPlanned false if the queues had another revision, or if a step has failed
+   * @param answers one answer for each step, up to and including the first step that has failed
    */
   public record Outcome(boolean asPlanned, List<CheckoutAnswer> answers) {}
 }

@@ -5,14 +5,14 @@ import org.jspecify.annotations.Nullable;
 import toystore.internal.stored.journal.TicketEntry;
 
 /**
- * The changes of one ticket that the backups know and a restored moment lacks. A restore writes
- * them into the data directory, and the order leader repeats them
- * (docs/internals/design/tickets.md#after-a-restore).
+ * The changes of one ticket that a restore has dropped: the backups contain them, but the restore
+ * point does not. The restore writes them into a file in the data directory, and the order leader
+ * then repeats them (docs/internals/design/tickets.md#after-a-restore).
  *
- * <p>The first line of the file is the {@code OrderHead} of the restored moment. Each further line
- * is one of these records in JSON.
+ * <p>The first line of the file is the {@code OrderHead} of the restore point. Each further line is
+ * one {@code DroppedTicket} in JSON.
  *
- * @param changes the admissions and their undos, and then the replacements
+ * @param changes the admissions and their undos, followed by the replacements of the code
  */
 public record DroppedTicket(List<Change> changes) {
   /** The name of the file in the data directory. */
@@ -21,7 +21,9 @@ public record DroppedTicket(List<Change> changes) {
   /**
    * One change to repeat.
    *
-   * @param original null for a replacement that must give the ticket a code which nobody has yet
+   * @param original the record that first made the change. It is null if the backups disagree about
+   *     the ticket's replacements. The repeated replacement must then give the ticket an entirely
+   *     new code
    */
   public record Change(TicketEntry entry, TicketEntry.@Nullable Original original) {}
 }

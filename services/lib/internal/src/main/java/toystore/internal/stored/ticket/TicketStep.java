@@ -6,11 +6,12 @@ import toystore.internal.stored.journal.TicketEntry;
 import toystore.protocol.api.Added;
 
 /**
- * A request about a ticket in the order log, with what the leader has found out for it. It has no
- * code, and the rules need no row of the order, which may be archived when a replica applies it.
+ * A request about a ticket as the order log stores it, together with the data that the leader has
+ * looked up for it. The step does not contain the ticket's code. A replica can apply the step
+ * without reading the order, which may be archived by then.
  *
- * @param quantity the units of the order
- * @param scan null if the request replaces the code
+ * @param quantity the number of tickets in the order
+ * @param scan the admission or undo; null if the request replaces the ticket's code
  * @param original null unless the step repeats a change that a restore has dropped
  */
 public record TicketStep(
@@ -24,9 +25,13 @@ public record TicketStep(
   /**
    * An admission or its undo.
    *
-   * @param replacements how many replacements came before the code that was shown
-   * @param places the units that the ticket took of this place, or 0 if it is not valid there
-   * @param admission the time of the admission that an undo means, or null for the present one
+   * @param replacements how often the ticket's code had been replaced when the scanned code was
+   *     issued
+   * @param at the door at which the ticket was scanned
+   * @param places the number of people that the ticket admits at this door, or 0 if the ticket is
+   *     not valid there
+   * @param admission for an undo, the time of the admission to undo; null to undo the current
+   *     admission
    */
   public record Scan(
       int replacements, String at, int places, boolean undo, @Added @Nullable String admission) {}

@@ -10,11 +10,13 @@ import toystore.db.log.files.BoundedInput;
 import toystore.internal.codec.Json;
 
 /**
- * The secrets that the backups know as revoked or replaced. A restore writes them into the data
- * directory, and the order leader repeats these changes (docs/internals/design/node.md#tokens).
+ * The secrets of access tokens that were revoked or replaced according to the backups. A restore
+ * could make such a secret valid again. So it writes these secrets into a file in the data
+ * directory, and the order leader repeats the changes that ended them
+ * (docs/internals/design/node.md#tokens).
  *
- * <p>The file is {@code ended-tokens.json}. The leader ends these secrets before it answers a poll,
- * and without an overlap.
+ * <p>The leader ends these secrets before it answers any front end's poll for the tokens. They end
+ * at once, without the grace period that a replaced token usually has.
  *
  * @param byHash the change that has ended each secret, by the hash of that secret
  */
@@ -24,14 +26,18 @@ public record EndedTokens(Map<String, TokenChange> byHash) {
 
   public static final EndedTokens NONE = new EndedTokens(Map.of());
 
-  /** Reads the file, which most stores do not have. */
+  /** Reads the file. Returns {@link #NONE} if it does not exist, as in most stores. */
   public static EndedTokens read(Path file) throws IOException {
     return Files.exists(file)
         ? Json.fromJson(BoundedInput.NOTE.bytes(file), EndedTokens.class)
         : NONE;
   }
 
-  /** The changes that this table still lacks. The secrets that they add may have ended too. */
+  /**
+   * Returns the changes that must be repeated, because they end secrets that are still valid in the
+   * table. A change can add a replacement secret that has ended too, so further changes may be due
+   * afterwards.
+   */
   public List<TokenChange> dueIn(TokenTable table) {
     return table.tokens().stream()
         .filter(token -> token.untilMs() == null)

@@ -3,9 +3,10 @@ package toystore.internal.stored.token;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An access token in the order log.
+ * An access token as the order log stores it.
  *
- * @param untilMs when the overlap of a replaced token ends, on the wall clock of the order leader
+ * @param untilMs null unless the token was replaced. A replaced token stays valid until this time
+ *     on the wall clock of the order leader
  */
 public record StoredToken(
     String name, String role, String created, String hash, @Nullable Long untilMs) {

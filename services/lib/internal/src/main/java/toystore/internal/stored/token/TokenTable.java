@@ -5,11 +5,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The tokens after some records of the journal. The first of these records is the <i>takeover</i>
+ * The access tokens that result from the journal's records about tokens. The first of these records
+ * is the <i>takeover</i>, which copies the tokens from the hosts' files into the journal
  * (docs/internals/design/node.md#tokens).
  *
  * @param ordersBefore the number of orders before the takeover
- * @param recordHash the running hash of the last of the records; empty if there is none
+ * @param recordHash the running hash of the last record about tokens; empty before the takeover
  */
 public record TokenTable(long ordersBefore, String recordHash, List<StoredToken> tokens) {
   public static final TokenTable NONE = new TokenTable(Long.MAX_VALUE, "", List.of());
@@ -19,7 +20,7 @@ public record TokenTable(long ordersBefore, String recordHash, List<StoredToken>
   }
 
   /**
-   * The table after one more record.
+   * Returns the table after one more record about tokens.
    *
    * @param orders the number of orders before the record
    */
@@ -37,7 +38,7 @@ public record TokenTable(long ordersBefore, String recordHash, List<StoredToken>
         .at(wallMs);
   }
 
-  /** This table without the tokens whose overlap has ended. */
+  /** Returns this table without the replaced tokens that have expired by this wall-clock time. */
   public TokenTable at(long wallMs) {
     return new TokenTable(
         ordersBefore, recordHash, tokens.stream().filter(t -> t.isValidAt(wallMs)).toList());
@@ -47,7 +48,7 @@ public record TokenTable(long ordersBefore, String recordHash, List<StoredToken>
     return tokens.stream().anyMatch(token -> token.name().equals(name));
   }
 
-  /** Tables with the same tag have the same tokens. */
+  /** Returns a version tag for this table. Tables with the same tag have the same tokens. */
   public String tag() {
     return recordHash + "-" + tokens.size();
   }
