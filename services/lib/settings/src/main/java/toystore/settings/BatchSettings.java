@@ -3,13 +3,13 @@ package toystore.settings;
 import static toystore.settings.ConfigException.require;
 
 /**
- * The settings in the section {@code batch}: how many requests a node groups into one call and one
- * log entry.
+ * The settings in the section {@code batch}: how many requests a node combines into one call to
+ * another node and into one Raft log entry.
  */
 public record BatchSettings(int maxSize, int maxQueued) {
   /**
-   * The largest allowed value of {@code maxSize}. A message has room for 2,000 requests even if
-   * each request has the maximum length of 300 bytes.
+   * The largest allowed value of {@code maxSize}. A message between nodes has room for 2,000
+   * requests even if each request has the maximum length of 300 bytes.
    */
   private static final int LARGEST_SIZE = 2_000;
 

@@ -9,7 +9,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Parses the durations of all settings and options, such as 250ms, 1.5s, 5m, 12h and 1d. */
 public final class Durations {
-  /** Seconds can have a fraction, if {@link #text} can write it as milliseconds. */
+  /**
+   * The syntax of a duration. Only seconds may have a fraction. Such a value is limited to six
+   * digits before the point and three after it, so that {@link #text} can write it as milliseconds
+   * within the limit of nine digits.
+   */
   private static final Pattern FORM =
       Pattern.compile("(\\d{1,9}|\\d{1,6}\\.\\d{1,3}(?=s))(ms|s|m|h|d)");
 
@@ -17,7 +21,7 @@ public final class Durations {
 
   /**
    * Parses the value of a setting. If the value is not a duration, the message of the {@link
-   * ConfigException} begins with the key of the setting.
+   * ConfigException} begins with the name of the setting.
    */
   static Duration parse(String text, String key) {
     Duration duration = parse(text);
@@ -32,7 +36,7 @@ public final class Durations {
     return duration;
   }
 
-  /** Returns null if the text is not a duration. */
+  /** Parses a duration, or returns null if the text is not a duration. */
   public static @Nullable Duration parse(String text) {
     Matcher matcher = FORM.matcher(text);
     if (!matcher.matches()) {
@@ -52,7 +56,7 @@ public final class Durations {
     };
   }
 
-  /** Writes a duration in the largest unit that divides it. */
+  /** Formats a duration in the largest unit in which it is a whole number. */
   static String text(Duration duration) {
     long ms = duration.toMillis();
     for (String unit : List.of("d", "h", "m", "s")) {

@@ -9,23 +9,24 @@ import toystore.db.log.files.BoundedInput;
 import toystore.settings.ReplicationSettings.Engine;
 
 /**
- * The file {@code engine-change} in a data directory. It exists while {@code toyctl engine convert}
- * moves the logs of a store to another engine, and contains the name of that engine. If the command
- * is interrupted, the file remains. Some logs then belong to the old engine and some to the new
- * one, so no node starts before the command has completed.
+ * The marker file {@code engine-change} in a data directory. It exists while {@code toyctl engine
+ * convert} converts the Raft logs of a store to another engine, and contains the name of that
+ * engine. If the command is interrupted, the file remains. Some Raft logs then belong to the old
+ * engine and some to the new one, so no node starts until the command has been completed.
  */
 public final class EngineChange {
   private EngineChange() {}
 
-  /** The path of the file in a data directory. */
+  /** Returns the path of the marker file in a data directory. */
   public static Path file(Path data) {
     return data.resolve("engine-change");
   }
 
   /**
-   * The engine to which the store is being moved, or null if it is not being moved.
+   * Returns the engine to which the store is being converted, or null if no conversion is in
+   * progress.
    *
-   * @throws ConfigException if the file does not name an engine
+   * @throws ConfigException if the file does not contain the name of an engine
    * @throws IOException if the file cannot be read
    */
   public static @Nullable Engine read(Path data) throws IOException {
@@ -37,7 +38,7 @@ public final class EngineChange {
   }
 
   /**
-   * The engine with this name, as settings contain it.
+   * Returns the engine with this name, spelled as in a settings file.
    *
    * @throws ConfigException if there is no such engine
    */
@@ -50,12 +51,12 @@ public final class EngineChange {
     throw new ConfigException("'" + name + "' is not an engine");
   }
 
-  /** The name of an engine, as settings contain it. */
+  /** Returns the name of an engine, spelled as in a settings file. */
   public static String name(Engine engine) {
     return engine.name().toLowerCase(Locale.ROOT);
   }
 
-  /** The command that completes the change to this engine. */
+  /** Returns the command that completes the conversion to this engine. */
   public static String command(Engine engine) {
     return "toyctl engine convert --to " + name(engine);
   }

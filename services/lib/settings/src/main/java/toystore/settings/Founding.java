@@ -9,21 +9,34 @@ import toystore.db.log.files.DurableFiles;
 import toystore.internal.codec.Json;
 
 /**
- * How the history of a replica began: the content of {@code founding.json} in its directory.
+ * Identifies the history to which a replica's data belong. A history is the sequence of a store's
+ * changes, and begins with a new store or with a restore. This record is the content of {@code
+ * founding.json} in the replica's directory.
  *
- * <p>A new or restored replica has a random id of its own. At its first start, a majority agrees on
- * one of these ids (docs/internals/design/node.md). It names the group and the directory of the
- * log. A recovery gives the group another id, but continues the history, and so keeps this record.
+ * <p>Each new or restored replica proposes a random id. At the first start, a majority of the group
+ * agrees on one of the proposed ids (docs/internals/design/node.md). That id becomes the id of the
+ * Raft group and the name of the Raft log's directory.
  *
- * @param moment identifies what was restored; empty in a new store
- * @param founders the own ids of the replicas that have agreed on {@code id}; empty until then
+ * <p>{@code toyctl recover} gives the group a new id, but continues the same history. It therefore
+ * leaves this record unchanged.
+ *
+ * @param moment identifies the restore point from which the replica was restored; empty in a new
+ *     store
+ * @param id the id that this replica proposes, or the agreed id once the group has agreed
+ * @param founders the ids that the agreeing replicas had proposed; empty until the group has agreed
  */
 public record Founding(String moment, UUID id, List<UUID> founders) {
-  /** Stands for a history that began before release 1.5.0, or whose file cannot be read. */
+  /**
+   * The placeholder for a replica whose history began before release 1.5.0, or whose {@code
+   * founding.json} cannot be read.
+   */
   public static final Founding UNKNOWN =
       new Founding("unknown", new UUID(0, 0), List.of(new UUID(0, 0)));
 
-  /** Matches the id of a group, as the directory of a log has it. */
+  /**
+   * A regular expression for the id of a group, as it appears in the name of a Raft log's
+   * directory.
+   */
   public static final String ID = "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}";
 
   private static final String FILE = "founding.json";
@@ -32,7 +45,9 @@ public record Founding(String moment, UUID id, List<UUID> founders) {
     founders = List.copyOf(founders);
   }
 
-  /** The record of a replica that has not been part of a group yet. */
+  /**
+   * Returns the record for a replica that has not joined a group yet. It proposes a new random id.
+   */
   public static Founding proposed(String moment) {
     return new Founding(moment, UUID.randomUUID(), List.of());
   }
@@ -45,17 +60,26 @@ public record Founding(String moment, UUID id, List<UUID> founders) {
     return !moment.isEmpty();
   }
 
-  /** Whether the rows of a replica with this record are among the first ones of that history. */
+  /**
+   * Returns whether the data of a replica with this record are a prefix of the given history. That
+   * is the case if the replica belongs to that history. If the replica has not joined a group yet,
+   * it is the case if the replica is new, or was restored from the restore point at which that
+   * history began.
+   */
   public boolean leadsTo(Founding history) {
     return agreed() ? id.equals(history.id) : !restored() || moment.equals(history.moment);
   }
 
-  /** Reads the record in the directory of a node. */
+  /**
+   * Reads the record from the directory of a node. Returns {@link #UNKNOWN} if the file is missing
+   * or unreadable.
+   */
   public static Founding read(Path node) {
     try {
       return Json.fromJson(BoundedInput.NOTE.bytes(node.resolve(FILE)), Founding.class);
     } catch (IOException _) {
-      // The id of the group still keeps other histories away.
+      // Continuing without the record is safe, because Raft ignores members with another group id,
+      // and so with another history.
       return UNKNOWN;
     }
   }

@@ -5,9 +5,12 @@ import static toystore.settings.ConfigException.require;
 import java.net.InetAddress;
 import java.util.regex.Pattern;
 
-/** Checks the hosts of nodes when the settings are read, without looking up a name. */
+/** Checks the syntax of each node's host when the settings are read. Performs no DNS look-up. */
 final class HostName {
-  /** RFC 1123 section 2.1. The JDK cannot send HTTP requests to hosts with other names. */
+  /**
+   * The syntax of a host name (RFC 1123 section 2.1). The JDK cannot send HTTP requests to a host
+   * whose name violates it.
+   */
   private static final Pattern NAME =
       Pattern.compile("(?!-)[A-Za-z0-9-]{1,63}(?<!-)(\\.(?!-)[A-Za-z0-9-]{1,63}(?<!-))*\\.?");
 
@@ -19,9 +22,9 @@ final class HostName {
   private HostName() {}
 
   /**
-   * Returns the host without the brackets that an IPv6 address has in a URL.
+   * Validates a host, and returns it without the brackets that an IPv6 address has in a URL.
    *
-   * @param node the name of the node in error messages
+   * @param node the name of the node, for error messages
    * @throws ConfigException if no node could listen at this host, or no client could reach it
    */
   static String check(String host, String node) {

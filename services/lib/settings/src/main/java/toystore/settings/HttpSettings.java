@@ -8,7 +8,11 @@ import java.util.List;
 /** The settings in the section {@code http}: limits of the requests that a node accepts. */
 public record HttpSettings(
     Duration requestDeadline, int maxBodyBytes, List<String> corsOrigins, List<String> hostNames) {
-  /** An origin as browsers send it. Any other spelling would never match. */
+  /**
+   * The syntax of a CORS origin exactly as browsers send it: in lower case, without a path, and
+   * without the default port. An origin that is configured with any other spelling would never
+   * match a request.
+   */
   private static final String ORIGIN =
       "(?!http:.*:80$|https:.*:443$)https?://([a-z0-9._-]+|\\[[0-9a-f:]+])(:[1-9][0-9]{0,4})?";
 

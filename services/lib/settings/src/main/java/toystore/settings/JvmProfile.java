@@ -17,7 +17,10 @@ import java.util.regex.Pattern;
  * options for one kind of machine. The settings {@code jvm.*} add further options.
  */
 public final class JvmProfile {
-  /** The system property with the front end's part of a shared heap, in bytes. */
+  /**
+   * The system property that tells a front end how many bytes of the heap are meant for it, if
+   * several nodes share one process.
+   */
   public static final String FRONT_END_HEAP = "toyctl.front-end-heap";
 
   private static final String SMALL = "small";
@@ -36,7 +39,10 @@ public final class JvmProfile {
   private final Options options;
   private final JvmSettings added;
 
-  /** The keys of a profile file. */
+  /**
+   * The content of a profile file: the JVM options for all nodes, for each role, and for a process
+   * that several nodes share.
+   */
   record Options(String common, String catalog, String order, String frontend, String shared) {}
 
   private JvmProfile(String name, Options options, JvmSettings added) {
@@ -45,13 +51,13 @@ public final class JvmProfile {
     this.added = added;
   }
 
-  /** The profile for the machine that this process runs on. */
+  /** Returns the profile for the machine that this process runs on. */
   public static JvmProfile ofThisMachine(JvmSettings settings) {
     return of(settings, Runtime.getRuntime().availableProcessors());
   }
 
   /**
-   * The profile for a machine with a given number of cores.
+   * Returns the profile for a machine with a given number of cores.
    *
    * @param settings the name of the profile or {@code auto}, and the options to add to the profile
    * @param cores the number of cores of the machine
@@ -88,28 +94,28 @@ public final class JvmProfile {
     }
   }
 
-  /** The name of this profile: {@code small} or {@code standard}. */
+  /** Returns the name of this profile: {@code small} or {@code standard}. */
   public String name() {
     return name;
   }
 
-  /** Whether this is the profile with the smallest heaps. */
+  /** Returns whether this is the profile with the smallest heaps. */
   public boolean isSmall() {
     return name.equals(SMALL);
   }
 
   /**
-   * The JVM options for a node, in the order in which the command line of the node contains them.
-   * If two options set the same value, the JVM uses the later one. Therefore options in the
-   * settings follow options in the profile, and options for one role follow options for all roles.
+   * Returns the JVM options for a node, in the order in which they go on its command line. If two
+   * options set the same value, the JVM uses the later one. So options from the settings come after
+   * options from the profile, and options for one role come after options for all roles.
    */
   public List<String> options(Role role) {
     return split(List.of(options.common(), ofRole(role), added.common(), addedTo(role)));
   }
 
   /**
-   * The JVM options for a process that has a node for each element of the list. Its heap is as
-   * large as the heaps of these nodes together.
+   * Returns the JVM options for a process that runs several nodes, one for each element of {@code
+   * roles}. Its maximum heap is the sum of the maximum heaps of these nodes.
    */
   public List<String> sharedOptions(List<Role> roles) {
     List<String> texts =
@@ -125,16 +131,17 @@ public final class JvmProfile {
   private static List<String> split(List<String> texts) {
     List<String> all =
         texts.stream().flatMap(BLANKS::splitAsStream).filter(option -> !option.isEmpty()).toList();
-    // A JVM refuses to start with two garbage collectors, so only the last one remains.
+    // A JVM refuses to start if two garbage collectors are selected, so keep only the last
+    // selection.
     List<String> collectors = all.stream().filter(COLLECTOR).toList();
     return all.stream()
         .filter(option -> !COLLECTOR.test(option) || option.equals(collectors.getLast()))
         .toList();
   }
 
-  /** The size in bytes up to which the heap of a node can grow. */
+  /** Returns the maximum heap size of a node with this role, in bytes. */
   public long maxHeapBytes(Role role) {
-    // Each profile sets this size for each role.
+    // There is always a match, because each profile sets the maximum heap size for each role.
     Matcher last =
         options(role).reversed().stream()
             .map(MAX_HEAP::matcher)

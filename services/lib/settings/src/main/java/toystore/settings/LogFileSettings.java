@@ -10,10 +10,10 @@ public record LogFileSettings(int maxBytes, boolean requests) {
   /** The smallest allowed value of {@code maxBytes}. */
   public static final int SMALLEST = 65_536;
 
-  /** The total size of the log files is this number of times the size of a full file. */
+  /** The number of full log files that fit into {@code maxBytes}. */
   private static final int FILES = 8;
 
-  /** The size at which a process continues its log in a new file. */
+  /** Returns the size at which a log file is full and is rotated. */
   public long fileBytes() {
     return maxBytes / FILES;
   }

@@ -16,25 +16,28 @@ import toystore.internal.text.FailureText;
 import toystore.settings.Topology.Node;
 
 /**
- * The nodes that a store has gained and lost since its first start. They take precedence over the
- * settings, so that no settings file has to change. Each host keeps them in {@code nodes.json}.
+ * The nodes that were added to a store or removed from it since its first start. These changes
+ * override the list of nodes in the settings, so that no settings file has to be edited. Each host
+ * keeps the changes in {@code nodes.json}.
  *
- * <p>Both lists only grow, and the name of a removed node is never used again. So hosts can
- * exchange what they know in any order, and an outdated host cannot undo a change. The lists only
- * say where nodes run; the log of a group decides which replicas count for a majority.
+ * <p>The lists only grow, and the name of a removed node is never used again. So hosts can merge
+ * their lists in any order, and an outdated host cannot undo a change. The lists only say where
+ * nodes run. The Raft log of a group decides which replicas count for a majority.
  *
- * <p>A replica is listed as added before it votes, and as removed after its removal is committed.
- * So the files always name at least the members.
+ * <p>A replica is listed as added before it can vote, and as removed only after its removal is
+ * committed. So the resulting list of nodes always includes every member of a group.
  *
- * <p>With certificates, nodes refuse the messages of lost nodes. A front end asks the other hosts
- * once before it serves, to learn whether it is lost.
+ * <p>{@code toyctl} sends a change to each replica that answers. In addition, each node polls a
+ * replica on another host every 2 s. A node that learns of its own removal stops.
  *
- * <p>{@code toyctl} sends a change to each replica that answers, and every 2 s each node asks a
- * replica of another host. A node that learns of its own removal stops.
+ * <p>A node is <em>lost</em> if {@code toyctl recover} has removed it by force, in order to
+ * continue the store on the last remaining host. The old groups never agreed to that removal, so
+ * lost nodes may still act as if they were the store. If the store uses certificates, the other
+ * nodes reject messages from lost nodes. Before a front end begins to serve, it asks the other
+ * hosts once whether it is lost itself.
  *
- * @param added the added nodes, also those that were removed later
- * @param lost the names of the removed nodes that {@code toyctl recover} has left behind. Their
- *     groups never agreed to this, so they may still take themselves for the store
+ * @param added the added nodes, including those that were removed later
+ * @param lost the names of the lost nodes, which are also listed in {@code removed}
  */
 public record NodeChanges(
     List<Node> added,
@@ -42,7 +45,7 @@ public record NodeChanges(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> lost) {
   public static final NodeChanges NONE = new NodeChanges(List.of(), List.of(), List.of());
 
-  /** What the operator of a host with {@link #lost} nodes must know. */
+  /** The message for the operator of a host whose nodes are {@link #lost}. */
   public static final String LEFT_BEHIND =
       "the store was recovered from another host, without this one. Orders that only this host has are not in the store; 'toyctl backup create --stopped' saves them. Then run 'toyctl down', move the data directory away, and add the host again with 'toyctl member replace'";
 
@@ -64,12 +67,12 @@ public record NodeChanges(
     return new NodeChanges(List.of(), nodes, nodes.stream().map(Node::name).toList());
   }
 
-  /** The nodes that {@link #lost} names. */
+  /** Returns the removed nodes whose names are in {@link #lost}. */
   public List<Node> lostNodes() {
     return removed.stream().filter(node -> lost.contains(node.name())).toList();
   }
 
-  /** These changes together with others. */
+  /** Returns the union of these changes and the given changes. */
   public NodeChanges and(NodeChanges other) {
     return new NodeChanges(
         union(added, other.added), union(removed, other.removed), union(lost, other.lost));
@@ -89,12 +92,14 @@ public record NodeChanges(
     return names(removed, name);
   }
 
-  /** Whether a node with this role was added or removed. */
+  /** Returns whether a node with this role was added or removed. */
   public boolean concern(Role role) {
     return union(added, removed).stream().anyMatch(node -> node.role() == role);
   }
 
-  /** The listed nodes after these changes. Applying the changes again has no effect. */
+  /**
+   * Applies these changes to a list of nodes, and returns the resulting list. This is idempotent.
+   */
   List<Node> applyTo(List<Node> listed) {
     List<Node> nodes = new ArrayList<>(listed);
     nodes.removeIf(node -> names(added, node.name()));
@@ -103,7 +108,10 @@ public record NodeChanges(
     return nodes;
   }
 
-  /** The listed nodes, and the removed nodes that the store had at its first start. */
+  /**
+   * Returns the given nodes, plus the nodes that the store had at its first start and that were
+   * removed later.
+   */
   List<Node> withFirstNodes(List<Node> listed) {
     List<Node> nodes = new ArrayList<>(listed);
     for (Node node : removed) {
@@ -118,12 +126,15 @@ public record NodeChanges(
     return nodes.stream().anyMatch(node -> node.name().equals(name));
   }
 
-  /** The path of the file in a data directory. */
+  /** Returns the path of {@code nodes.json} in a data directory. */
   public static Path file(Path data) {
     return data.resolve("nodes.json");
   }
 
-  /** Reads the changes that a host knows. */
+  /**
+   * Reads the changes that are recorded in a data directory. Returns {@link #NONE} if the file does
+   * not exist.
+   */
   public static NodeChanges read(Path data) throws IOException {
     try {
       return parse(BoundedInput.NOTE.bytes(file(data)));
@@ -144,8 +155,9 @@ public record NodeChanges(
   }
 
   /**
-   * Adds these changes durably to those in a data directory. If two processes do so at once, one
-   * can overwrite the changes of the other. Each node therefore repeats this call periodically.
+   * Merges these changes durably into the changes that are recorded in a data directory. If two
+   * processes do so at once, one can overwrite the changes of the other. Each node therefore
+   * repeats this call periodically.
    */
   public void recordIn(Path data) throws IOException {
     NodeChanges found = read(data);

@@ -17,12 +17,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates records from settings. The key of a record component is the name of the component in
- * kebab case. If a key is unknown, or a value is missing or invalid, the message of the {@link
- * ConfigException} names the key.
+ * Creates records from parsed settings. Each record component takes its value from the YAML key
+ * that is the component's name in kebab case. If a YAML key is unknown, or a value is missing or
+ * invalid, the message of the {@link ConfigException} contains the key.
  *
- * <p>Every process of the store reads its settings before anything else. Jackson or Helidon Config
- * would add a fifth to the time of a short command, and the latter accepts unknown keys.
+ * <p>No library is used for this, because every process of the store reads its settings first.
+ * Jackson or Helidon Config would make a short command about 20% slower. Helidon Config also
+ * accepts unknown keys.
  */
 final class RecordBinder {
   private static final Pattern NUMBER = Pattern.compile("[-+]?(0|[1-9][0-9_]*|0x[0-9a-fA-F_]+)");
@@ -53,7 +54,10 @@ final class RecordBinder {
     return construct(type, components, arguments);
   }
 
-  /** The reverse of {@link #bind}: the text of each value, by a key such as {@code cache.size}. */
+  /**
+   * Converts a record back to settings, as the reverse of {@link #bind}. Returns the text of each
+   * value by the name of its setting, such as {@code cache.size}.
+   */
   static Map<String, String> values(Record settings) {
     Map<String, String> values = new TreeMap<>();
     for (RecordComponent component : settings.getClass().getRecordComponents()) {
@@ -116,7 +120,10 @@ final class RecordBinder {
     return converted;
   }
 
-  /** Casts a value to a map, and fails if the value does not consist of keys and values. */
+  /**
+   * Casts a parsed YAML value to a map. Throws a {@link ConfigException} if the value is not a YAML
+   * mapping.
+   */
   @SuppressWarnings("unchecked")
   static Map<String, @Nullable Object> keys(@Nullable Object value, String key) {
     if (value instanceof Map<?, ?> map) {

@@ -21,17 +21,19 @@ import org.jspecify.annotations.Nullable;
 import toystore.db.log.files.BoundedInput;
 
 /**
- * The settings that a store cannot change after its first start. The file {@code cluster.json} in
- * the data directory records these settings, so that later commands need no settings file.
+ * The settings that are fixed at the first start of a store, or that only toyctl commands may
+ * change afterwards. The file {@code cluster.json} in the data directory records these settings, so
+ * that later commands need no settings file.
  *
  * @param frontends the largest number of front ends that the store has had
  * @param catalogReplicas the value of the setting {@code catalog.replicas}
  * @param engine the value of the setting {@code replication.engine}
  * @param certificates the value of the setting {@code security.certificates}
- * @param nodes all nodes of the store, or an empty list if an early version wrote the file
+ * @param nodes all nodes of the store, or an empty list if an early release wrote the file
  * @param changedMembers whether {@code toyctl member} has changed the order replicas since the
  *     first start
- * @param changes the changes that {@code nodes} already contains; they have a file of their own
+ * @param changes the nodes that were added or removed since the first start. They are stored
+ *     separately in {@code nodes.json}, and are already applied to {@code nodes}
  */
 public record RecordedSettings(
     String cluster,
@@ -43,7 +45,7 @@ public record RecordedSettings(
     List<Topology.Node> nodes,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean changedMembers,
     @JsonIgnore NodeChanges changes) {
-  /** The default values of keys that early versions did not write. */
+  /** The default values of the JSON fields that early releases did not write. */
   private static final Map<String, Object> DEFAULTS =
       Map.of(
           "frontends",
@@ -65,7 +67,7 @@ public record RecordedSettings(
     nodes = List.copyOf(nodes.isEmpty() ? nodes : changes.applyTo(nodes));
   }
 
-  /** The settings to record at the first start of a store. */
+  /** Returns the settings to record at the first start of a store. */
   public static RecordedSettings of(StoreConfig config) {
     return new RecordedSettings(
         config.cluster(),
@@ -79,7 +81,7 @@ public record RecordedSettings(
         config.topology().changes());
   }
 
-  /** Returns the same settings of a store whose order replicas have changed. */
+  /** Returns a copy of these settings in which {@code changedMembers} is true. */
   public RecordedSettings withChangedMembers() {
     return with(true, changes);
   }
@@ -98,9 +100,10 @@ public record RecordedSettings(
   }
 
   /**
-   * Returns the settings with exactly the recorded replicas. A settings file lists a new replica
-   * before {@code toyctl member add}, and a removed one until somebody deletes its line. Replicas
-   * keep the addresses that they have in the given settings.
+   * Returns the given settings with their list of replicas corrected to match the recorded
+   * replicas. The two can differ: a settings file lists a new replica before {@code toyctl member
+   * add} has added it, and lists a removed replica until somebody deletes its line. A replica that
+   * is in both lists keeps its address from the given settings.
    */
   public StoreConfig withRecordedReplicas(StoreConfig config) {
     if (nodes.isEmpty() || !cluster.equals(config.cluster())) {
@@ -117,7 +120,7 @@ public record RecordedSettings(
         && list.stream().noneMatch(other -> other.name().equals(node.name()));
   }
 
-  /** The path of the file in a data directory. */
+  /** Returns the path of {@code cluster.json} in a data directory. */
   public static Path file(Path data) {
     return data.resolve("cluster.json");
   }
@@ -133,7 +136,7 @@ public record RecordedSettings(
     Path file = file(data);
     try {
       byte[] json = BoundedInput.NOTE.bytes(file);
-      // After a power loss, a file that an early version wrote can be empty or full of zero bytes.
+      // After a power loss, a file that an early release wrote can be empty or full of zero bytes.
       if (new String(json, ISO_8859_1).trim().isEmpty()) {
         return null;
       }
@@ -143,10 +146,13 @@ public record RecordedSettings(
     }
   }
 
-  /** Like {@link #read}, for the content of the file. */
+  /**
+   * Parses the content of {@code cluster.json}, and applies the added and removed nodes that are
+   * recorded in the data directory.
+   */
   public static RecordedSettings parse(byte[] json, Path data) throws IOException {
     Reader in = new InputStreamReader(new ByteArrayInputStream(json), UTF_8.newDecoder());
-    // JSON is a subset of YAML.
+    // The YAML parser can read the file, because JSON is a subset of YAML.
     Map<String, @Nullable Object> keys = new LinkedHashMap<>(DEFAULTS);
     YamlFile.read(in, file(data).toString())
         .forEach((key, value) -> keys.put(key.replace('_', '-'), value));
@@ -154,7 +160,10 @@ public record RecordedSettings(
     return found.with(found.changedMembers, NodeChanges.read(data));
   }
 
-  /** A node with the keys of a settings file. */
+  /**
+   * A node as it is written to {@code cluster.json}, with the same field names as in a settings
+   * file.
+   */
   private record ListedNode(
       String name, Role role, int id, String host, @JsonProperty("port-offset") int portOffset) {}
 
@@ -170,7 +179,7 @@ public record RecordedSettings(
     return word(engine);
   }
 
-  /** The recorded nodes in the form in which a settings file lists them. */
+  /** Returns the recorded nodes in the form that parsing a settings file would produce. */
   List<Object> listedNodes() {
     return nodes.stream()
         .<Object>map(node ->

@@ -10,9 +10,9 @@ import toystore.db.log.files.DurableFiles;
 import toystore.internal.text.FailureText;
 
 /**
- * The time zone with which a store was created or restored. The store keeps this zone whenever its
- * settings name none, also on a host in another zone. A store from before release 2.1.0 has no such
- * record.
+ * The file in the data directory that records the time zone with which a store was created or
+ * restored. The store uses this zone whenever its settings specify no zone, even on a host in
+ * another zone. A store that was created before release 2.1.0 has no such file.
  */
 public final class RecordedZone {
   private RecordedZone() {}
@@ -29,9 +29,9 @@ public final class RecordedZone {
   }
 
   /**
-   * Returns the settings with the recorded zone, unless they have a zone already.
+   * Returns the settings with the recorded zone filled in, unless they specify a zone already.
    *
-   * @throws ConfigException if the record is needed and damaged
+   * @throws ConfigException if the settings specify no zone and the file is damaged
    */
   static StoreConfig complete(StoreConfig config, Path data) {
     if (!config.zone().isEmpty()) {

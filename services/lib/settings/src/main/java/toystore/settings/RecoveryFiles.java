@@ -18,44 +18,65 @@ import toystore.protocol.api.CallOffState;
 import toystore.protocol.api.PoolUse;
 
 /**
- * The directory {@code recovery} in a data directory, through which {@code toyctl recover} or
- * {@code heal} and the processes of the replicas talk. While it contains the plan, some logs may
- * belong to the old groups and some to the new ones, so no node starts.
+ * The files in the subdirectory {@code recovery} of a data directory. {@code toyctl recover} and
+ * {@code toyctl heal} start a process for each stopped replica, and exchange data with these
+ * processes through the files.
+ *
+ * <p>A recovery turns one replica of each group into the only member of a new group. The file
+ * {@code plan.json} exists while that is in progress. Some Raft logs may then belong to the old
+ * groups and some to the new ones, so no node starts while the file exists.
  */
 public record RecoveryFiles(Path data) {
 
-  /** What the process of a stopped replica does, as the value of its argument {@code --recover}. */
+  /**
+   * A task that toyctl runs on the files of a stopped replica. toyctl starts the replica's process
+   * with the task as the value of the argument {@code --recover}.
+   */
   public enum Task {
-    /** Reports the {@link End} of its files, and changes nothing. */
+    /** Reports the last Raft log entry of the replica as an {@link End}, and changes nothing. */
     INSPECT,
-    /** Fails if the replica could not go on alone, or needs the given backup. Moves no file. */
+    /**
+     * Checks that the replica could continue as the only member of a group. If a backup is given,
+     * checks instead that the replica needs no data from that backup. Moves no file.
+     */
     CHECK,
 
-    /** Builds a new H2 file from the given backup and its own files, or fails and moves no file. */
+    /**
+     * Builds a new H2 file from the given backup and the replica's own files. If that fails, it
+     * moves no file.
+     */
     REBUILD,
     /**
-     * Becomes the only member of a new group. The files are a copy, from which a backup is made.
+     * Makes a temporary copy of the replica the only member of a new group. toyctl uses this to
+     * back up a stopped store.
      */
     COPY,
-    /** Becomes the only member of a new group, and tells clients as after a restore. */
+    /**
+     * Makes the replica itself the only member of a new group. The recovery is recorded as a
+     * restore, so that clients learn that recent changes may be lost.
+     */
     STORE
   }
 
   /**
-   * The last entry in the files of a replica. Raft elects the member whose end is latest.
+   * The term and the index of the last Raft log entry in the files of a replica. {@code ORDER}
+   * compares these as a Raft election does: the replica with the greatest value is the most up to
+   * date.
    *
-   * @param applied the index of the last entry in its H2 file
+   * @param applied the index of the last entry that was applied to the replica's H2 file
    */
   public record End(long term, long index, long applied) {
     public static final Comparator<End> ORDER =
         Comparator.comparingLong(End::term).thenComparingLong(End::index);
 
     /**
-     * An index up to which no later leader replaces the entries of these stopped replicas. That
-     * holds for what one of them has applied. It also holds for what a majority has, if no member
-     * has an entry of a later term (figure 8 of the Raft paper).
+     * Returns a Raft log index up to which the entries of these stopped replicas are final, which
+     * means that no later leader can replace them. An entry is final if any replica has applied it.
+     * An entry is also final if a majority has it and no member has an entry of a later term
+     * (figure 8 of the Raft paper).
      *
-     * @param wholeGroup whether these are the ends of all members
+     * @param wholeGroup whether {@code ends} contains the last entry of every member. The majority
+     *     rule is used only if it does
      */
     public static long committedIndex(Collection<End> ends, boolean wholeGroup) {
       long applied = ends.stream().mapToLong(End::applied).max().orElse(0);
@@ -71,11 +92,13 @@ public record RecoveryFiles(Path data) {
   }
 
   /**
-   * What the order replica has, and so what the stock must reflect.
+   * The sales that the order replica has recorded. The catalog corrects its stock to match them.
    *
-   * @param records the length of the journal
-   * @param lastOrderMs when the newest order was placed, or 0 if there is none
-   * @param uses by product, unless its newest sale in the journal has taken nothing from a pool
+   * @param records the number of records in the journal
+   * @param lastOrderMs when the newest order was placed, or 0 if there is no order
+   * @param uses for each product, the pools from which its newest sale in the journal took units. A
+   *     product is absent if that sale used no pool
+   * @param marks the call-off state of each pool that was ever called off
    */
   public record Sales(
       long orders,
@@ -87,19 +110,25 @@ public record RecoveryFiles(Path data) {
       Map<String, Mark> marks) {}
 
   /**
-   * The mark of a pool that was called off, since the journal's record with this number.
+   * The call-off state of a pool, according to the journal.
    *
-   * @param state null if that record has taken units of the pool, which was therefore open again
+   * @param number the number of the journal record that has set this state
+   * @param state the state of the call-off, or null if the pool was reopened afterwards. The
+   *     journal shows a reopening by a record that takes units from the pool
    */
   public record Mark(long number, @Nullable CallOffState state, long wallMs) {}
 
-  /** The pools that a product used when the journal's record with this number took units of it. */
+  /**
+   * The pools from which one sale of a product took units, and the number of that sale's journal
+   * record.
+   */
   public record Uses(long number, List<PoolUse> pools) {}
 
   /**
-   * The units of one product or pool.
+   * The numbers of sold and of reserved units of one product or pool.
    *
-   * @param priceCents the price in its newest order, for a catalog that lacks the product
+   * @param priceCents the price in the product's newest order. The catalog uses it to recreate a
+   *     product that it has lost
    */
   public record Units(long sold, long reserved, long priceCents) {
     public static final Units NONE = new Units(0, 0, 0);
@@ -122,7 +151,10 @@ public record RecoveryFiles(Path data) {
     return Files.exists(file("plan"));
   }
 
-  /** Whether there is a plan that leaves no node behind. */
+  /**
+   * Returns whether the unfinished recovery is a {@code toyctl heal}. Unlike the plan of {@code
+   * toyctl recover}, its plan removes no nodes.
+   */
   public boolean isHeal() {
     try {
       return hasPlan() && plan().lost().isEmpty();
@@ -131,14 +163,14 @@ public record RecoveryFiles(Path data) {
     }
   }
 
-  /** Why no node starts while the plan exists. */
+  /** Returns the message that explains why no node starts while the recovery is unfinished. */
   public String unfinished() {
     return isHeal()
         ? "this store may have lost its last changes, and its stock is not corrected yet"
         : "the recovery of this store was interrupted; complete it first";
   }
 
-  /** The nodes that the recovery leaves behind. */
+  /** Reads the plan of the recovery, which lists the nodes that it removes from the store. */
   public NodeChanges plan() throws IOException {
     return NodeChanges.parse(BoundedInput.NOTE.bytes(file("plan")));
   }
@@ -171,21 +203,29 @@ public record RecoveryFiles(Path data) {
     write("effects", effects);
   }
 
-  /** What the operator must know. It includes the findings of interrupted attempts. */
+  /**
+   * Returns the warnings for the operator, including those from earlier attempts that were
+   * interrupted.
+   */
   public List<String> warnings() throws IOException {
     return Files.exists(file("warnings"))
         ? read("warnings", Warnings.class).sentences()
         : List.of();
   }
 
-  /** Adds warnings. The processes of the replicas run one after the other. */
+  /**
+   * Appends warnings to the file. This needs no lock, because the processes of the replicas run one
+   * after the other.
+   */
   public void warn(List<String> sentences) throws IOException {
     write(
         "warnings",
         new Warnings(Stream.concat(warnings().stream(), sentences.stream()).distinct().toList()));
   }
 
-  /** Lets nodes start again. */
+  /**
+   * Deletes the plan and then all other files of the recovery, which allows nodes to start again.
+   */
   public void delete() throws IOException {
     if (Files.deleteIfExists(file("plan"))) {
       DurableFiles.syncDirectory(directory());

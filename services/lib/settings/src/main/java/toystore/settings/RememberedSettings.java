@@ -15,23 +15,30 @@ import toystore.db.log.files.DurableFiles;
 import toystore.internal.text.FailureText;
 
 /**
- * The settings file with which nodes were last started in a data directory. Its path has a file of
- * its own, because earlier releases refuse a {@code cluster.json} with unknown keys.
+ * Remembers the path of the settings file with which nodes were last started in a data directory.
+ * The path is stored in a separate <em>pointer file</em> instead of {@code cluster.json}, because
+ * earlier releases reject a {@code cluster.json} with unknown fields.
  */
 public final class RememberedSettings {
   private RememberedSettings() {}
 
-  /** The file in a data directory that contains the path. */
+  /** Returns the path of the pointer file in a data directory. */
   public static Path pointer(Path data) {
     return data.resolve("settings-file");
   }
 
-  /** A second pointer. Without its settings, a store would start with the defaults. */
+  /**
+   * Returns the path of a spare copy of the pointer file. The copy exists because a store that lost
+   * its only pointer file would start with the default settings.
+   */
   public static Path sparePointer(Path data) {
     return data.resolve("settings-file.copy");
   }
 
-  /** The settings file of the store, or null if the store has none. The file may be missing. */
+  /**
+   * Returns the path of the remembered settings file, or null if no file is remembered. The file at
+   * that path may not exist.
+   */
   public static @Nullable Path file(Path data) {
     Path first = target(pointer(data));
     Path spare = first != null && Files.isRegularFile(first) ? null : target(sparePointer(data));
@@ -41,7 +48,8 @@ public final class RememberedSettings {
   private static @Nullable Path target(Path pointer) {
     try {
       String line = new String(BoundedInput.NOTE.bytes(pointer), UTF_8);
-      // Damage must give a path that does not exist, rather than an invalid one.
+      // A damaged pointer file can contain NUL or undecodable bytes. Replace them, so that the
+      // result is a valid path that does not exist, and not an InvalidPathException.
       return pointer.resolveSibling(
           line.replaceFirst("\n\\z", "").replaceAll("[\\x00\\x{FFFD}]", "?"));
     } catch (NoSuchFileException _) {
@@ -51,19 +59,25 @@ public final class RememberedSettings {
     }
   }
 
-  /** Records the settings file. Writes nothing if it is recorded, since the disk may be full. */
+  /**
+   * Records the path of the settings file. Writes nothing if the same path is already recorded,
+   * because the disk may be full.
+   */
   public static void remember(Path data, Path file) throws IOException {
     write(data, pointerTo(file, data));
   }
 
-  /** A file in the data directory is found again if the directory is moved. */
+  /**
+   * Returns the path to store in the pointer file. The path of a settings file inside the data
+   * directory is stored as a relative path, so that it stays valid if the directory is moved.
+   */
   private static Path pointerTo(Path file, Path data) {
     Path absolute = file.toAbsolutePath();
     Path home = data.toAbsolutePath();
     return absolute.startsWith(home) ? home.relativize(absolute) : absolute;
   }
 
-  /** Writes a pointer again if it is damaged or missing, and the other one is intact. */
+  /** Rewrites a damaged or missing pointer file from the other copy, if that copy is intact. */
   public static void repair(Path data) throws IOException {
     Path file = file(data);
     if (file != null && Files.isRegularFile(file)) {
@@ -80,21 +94,25 @@ public final class RememberedSettings {
     }
   }
 
-  /** The file in a data directory to which a restore copies the settings of the backup. */
+  /** Returns the file in a data directory to which a restore copies the settings of the backup. */
   public static Path restored(Path data) {
     return data.resolve("restored-settings.yaml");
   }
 
-  /** Copies a settings file into a new data directory, which can be moved afterwards. */
+  /**
+   * Copies a settings file into a new data directory, and remembers the copy. The remembered path
+   * is relative, so the directory can be moved afterwards.
+   */
   public static void rememberCopy(Path data, Path file) throws IOException {
     Files.write(restored(data), BoundedInput.NOTE.bytes(file));
     write(data, data.relativize(restored(data)));
   }
 
   /**
-   * Reads the settings of this process, with the remembered file unless another one is given. The
-   * recorded settings override the remembered file: commands change the members and the engine of a
-   * store, but not its settings file.
+   * Reads the settings of this process from the given settings file, or from the remembered file if
+   * none is given. The values in {@code cluster.json} ({@code recorded}) override the remembered
+   * file. The reason is that commands which change the members or the engine of a store do not
+   * update its settings file.
    *
    * @param given the file of the option {@code --config}, or null
    * @throws ConfigException if the file is missing or a setting is invalid
@@ -106,7 +124,10 @@ public final class RememberedSettings {
     return RecordedZone.complete(config, data);
   }
 
-  /** Reads the settings of this process with a remembered file. */
+  /**
+   * Reads the settings of this process from {@code file}, which is the remembered settings file.
+   * The values in {@code recorded}, environment variables and system properties override it.
+   */
   public static StoreConfig load(Path file, @Nullable RecordedSettings recorded) {
     try {
       SettingsReader reader = SettingsReader.shipped().overriddenBy(file);

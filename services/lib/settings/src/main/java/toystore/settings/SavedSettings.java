@@ -8,21 +8,27 @@ import java.util.TreeMap;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.Yaml;
 
-/** The settings file with which a store can be created again. It has what is not a default. */
+/**
+ * Generates the settings file with which a store can be created again, for example from a backup.
+ * The file contains only the settings that differ from the defaults.
+ */
 public final class SavedSettings {
   private SavedSettings() {}
 
   /**
-   * The text of the file.
+   * Returns the YAML text of the settings file.
    *
-   * @param running values of {@link StoreConfig#sharedValues} that take precedence
+   * @param running the settings that the running nodes report, in the form of {@link
+   *     StoreConfig#sharedValues}. They override the values in {@code config}
    */
   public static String text(StoreConfig config, Map<String, String> running) {
     StoreConfig shipped = SettingsReader.shipped().config();
     Map<String, String> defaults = values(shipped);
     Map<String, String> values = values(config);
     running.forEach(values::replace);
-    // These two settings add nodes, and must not add one that was removed.
+    // If catalog.replicas or frontends is larger than the number of listed nodes, the store adds
+    // default nodes. Lower both values where needed, so that they do not bring back a node that was
+    // removed.
     int catalogs =
         config.nodes(Role.CATALOG).size() < config.catalog().replicas()
             ? 1
@@ -81,9 +87,10 @@ public final class SavedSettings {
   }
 
   /**
-   * The saved values that would fall back to their defaults, because neither another file nor the
-   * environment of this process sets them. Nodes and ports are left out, and so are the zone and
-   * the currency, for which a restore has rules of its own.
+   * Returns the settings of the file {@code saved} that would revert to their defaults if the file
+   * {@code given} were used instead. These are the settings that neither {@code given} nor the
+   * environment of this process sets. The result leaves out nodes and ports. It also leaves out the
+   * zone and the currency, for which a restore has separate rules.
    */
   public static Map<String, String> omittedBy(Path given, Path saved) {
     Map<String, String> alone = values(StoreConfig.load(given));

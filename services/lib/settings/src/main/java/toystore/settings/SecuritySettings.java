@@ -15,8 +15,9 @@ import java.nio.file.Path;
  *     second, or 0 for no limit
  * @param connectionsPerClient the number of connections that a front end accepts from each client
  *     at a time, or 0 for no limit
- * @param proxySockets the directory of the front ends' sockets for a proxy, or an empty string
- * @param proxyUser the only user who may connect to these sockets
+ * @param proxySockets the directory in which each front end opens a Unix socket for a reverse
+ *     proxy, or an empty string for no such sockets
+ * @param proxyUser the only operating system user who may connect to these sockets
  */
 public record SecuritySettings(
     String certificates,
@@ -25,16 +26,16 @@ public record SecuritySettings(
     int connectionsPerClient,
     String proxySockets,
     String proxyUser) {
-  /** The longest path of a socket that works on Linux and macOS, in bytes. */
+  /** The longest path of a Unix socket that works on both Linux and macOS, in bytes. */
   private static final int MAX_SOCKET_BYTES = 102;
 
-  /** What a client may do that does not identify itself. */
+  /** The permissions of a client that presents neither a certificate nor an access token. */
   public enum Anonymous {
-    /** Nothing. */
+    /** May do nothing. */
     NONE,
-    /** Read products and orders. */
+    /** May read products and orders. */
     READ,
-    /** Also buy. */
+    /** May read products and orders, and buy. */
     BUY
   }
 
@@ -59,13 +60,18 @@ public record SecuritySettings(
             + "' is not the name of a user, such as caddy, or its id");
   }
 
-  /** Without certificates there is no socket, because every visitor would be an operator. */
+  /**
+   * Returns whether front ends open Unix sockets for a reverse proxy. A store without certificates
+   * never opens them. It checks no permissions, so every visitor who came through the proxy would
+   * have the rights of an operator.
+   */
   public boolean hasProxySockets() {
     return encrypted() && !proxySockets.isEmpty();
   }
 
   /**
-   * The socket of a front end. Only valid if the store {@link #hasProxySockets}.
+   * Returns the path of a front end's proxy socket. Call this only if {@link #hasProxySockets} is
+   * true.
    *
    * @throws ConfigException if the path is too long
    */
@@ -78,7 +84,9 @@ public record SecuritySettings(
     return socket;
   }
 
-  /** Only valid if the store {@link #hasProxySockets}. */
+  /**
+   * Returns the directory of the proxy sockets. Call this only if {@link #hasProxySockets} is true.
+   */
   public SocketDirectory socketDirectory() {
     return new SocketDirectory(Path.of(proxySockets));
   }
@@ -88,12 +96,12 @@ public record SecuritySettings(
         directory, anonymous, requestsPerClient, connectionsPerClient, "", "");
   }
 
-  /** Whether all connections to and between nodes are encrypted. */
+  /** Returns whether all connections to and between nodes are encrypted. */
   public boolean encrypted() {
     return !certificates.isEmpty();
   }
 
-  /** The directory with the certificates. Only valid if the connections are encrypted. */
+  /** Returns the directory with the certificates. Call this only if {@link #encrypted} is true. */
   public Path certificateDirectory() {
     return Path.of(certificates);
   }

@@ -28,9 +28,12 @@ import toystore.internal.text.FailureText;
  */
 final class SettingsReader {
   /**
-   * Settings of earlier releases that have no effect, and what the user can do instead. Each
-   * removed setting stays here, because backups and data directories can have it. It gets a warning
-   * and no refusal, also because nodes of two releases share one file during an upgrade.
+   * The settings of earlier releases that have no effect in this release, each with advice for the
+   * user. An entry is never deleted from this map, because old backups and data directories can
+   * still contain the setting.
+   *
+   * <p>An obsolete setting causes a warning instead of an error. One more reason for this is that
+   * nodes of two releases share one settings file during an upgrade.
    */
   private static final Map<String, String> OBSOLETE =
       Map.of(
@@ -40,8 +43,11 @@ final class SettingsReader {
           "the store always allows refunds of an amount or in cash, so your shop pays back too much unless it obeys amount and pay_back; delete the setting once all nodes are upgraded");
 
   /**
-   * The variables, as NAME=VALUE, with which Kubernetes and the links of Docker describe a service
-   * whose name is toystore or begins with it. A port that is a plain number is a user's mistake.
+   * Matches, in the form NAME=VALUE, the environment variables that Kubernetes and Docker links
+   * generate for a service whose name begins with "toystore". They have the same prefix as the
+   * store's own variables, but must be ignored. A variable that ends in {@code _PORT} matches only
+   * if its value is a URL such as {@code tcp://...}. With a plain number, it is a user's mistake
+   * and is reported as an unknown setting.
    */
   private static final Pattern OF_PLATFORM =
       Pattern.compile(
@@ -59,7 +65,9 @@ final class SettingsReader {
     this.tree = tree;
   }
 
-  /** Reads the settings file of the distribution. */
+  /**
+   * Reads the default settings, from the file {@code toystore.yaml} that is shipped with the store.
+   */
   static SettingsReader shipped() {
     try (InputStream in = SettingsReader.class.getResourceAsStream("toystore.yaml")) {
       if (in == null) {
@@ -231,7 +239,10 @@ final class SettingsReader {
     return this;
   }
 
-  /** Sets the value of a key. Returns false if the key does not exist or has no single value. */
+  /**
+   * Sets the value of a setting. Returns false if the setting does not exist, or if it is a section
+   * or a list.
+   */
   private static boolean override(Map<String, @Nullable Object> tree, String key, String value) {
     int dot = key.indexOf('.');
     if (dot >= 0) {
@@ -251,7 +262,7 @@ final class SettingsReader {
     return OBSOLETE.keySet().stream().anyMatch(key -> key.startsWith(section + "."));
   }
 
-  /** Returns whether a key is obsolete, and records a warning if it is. */
+  /** Returns whether a setting is obsolete, and records a warning if it is. */
   private boolean warnIfObsolete(String key, String source) {
     String advice = OBSOLETE.get(key);
     if (advice != null) {

@@ -6,17 +6,23 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 
-/** The directory of the setting {@code security.proxy-sockets}. */
+/**
+ * The directory in which front ends open Unix sockets for a reverse proxy (the setting {@code
+ * security.proxy-sockets}).
+ */
 public record SocketDirectory(Path path) {
   private static final int WRITABLE_BY_OTHERS = 0b000_010_010;
 
-  /** In such a directory, like /tmp, users can replace only their own files. */
+  /**
+   * The sticky bit of a file mode. In a directory with this bit, such as /tmp, users can delete or
+   * rename only their own files.
+   */
   private static final int STICKY = 0b1_000_000_000;
 
   /**
-   * Creates the directory if it is missing, so that the proxy can enter it.
+   * Creates the directory if it is missing, with permissions that let the proxy's user access it.
    *
-   * @throws ConfigException if it has a {@link #flaw}
+   * @throws ConfigException if {@link #flaw} finds a problem with the directory
    */
   public Path create() throws IOException {
     Optional<String> flaw = flaw();
@@ -24,14 +30,19 @@ public record SocketDirectory(Path path) {
       throw new ConfigException(flaw.get());
     }
     if (Files.notExists(path)) {
-      // Another front end of this host can create it at the same moment.
+      // Another front end of this host may create the directory at the same time. createDirectories
+      // tolerates that.
       Files.setPosixFilePermissions(
           Files.createDirectories(path), PosixFilePermissions.fromString("rwxr-xr-x"));
     }
     return path;
   }
 
-  /** Why no socket may be created here, if there is a reason. */
+  /**
+   * Returns why no socket may be created in this directory, or empty if the directory is
+   * acceptable. The directory or its parent must exist, and other users must not be able to replace
+   * a socket in it.
+   */
   public Optional<String> flaw() throws IOException {
     boolean exists = Files.exists(path);
     Path nearest = exists ? path : path.getParent();

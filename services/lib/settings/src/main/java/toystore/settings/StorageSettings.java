@@ -6,7 +6,7 @@ import java.time.Duration;
 
 /**
  * The settings in the section {@code storage}: the H2 file of a replica, and how often the replica
- * writes applied log entries to that file.
+ * writes applied Raft log entries to that file.
  */
 public record StorageSettings(
     Duration flushInterval,

@@ -9,15 +9,16 @@ import java.util.Base64;
 import java.util.HexFormat;
 
 /**
- * An access token of a client, as the store keeps it. The store does not keep the secret, only its
- * hash. A secret has 256 random bits, so nobody can find it by trying, and the hash needs no salt.
+ * An access token of a client, in the form in which the store keeps it. The store keeps only the
+ * hash of the token's secret. A secret has 256 random bits, so a brute-force search is infeasible
+ * and the hash needs no salt.
  *
- * @param name identifies the token for its operator
+ * @param name the name by which operators identify the token
  * @param created the day on which the token was created, as {@code YYYY-MM-DD}
  * @param hash the SHA-256 hash of the secret, in hexadecimal digits
  */
 public record AccessToken(String name, TokenRole role, String created, String hash) {
-  /** Programs that search files for secrets recognize a token by its beginning. */
+  /** The prefix of every secret. It lets secret scanners recognize a token in a file. */
   private static final String PREFIX = "toystore_";
 
   private static final int SECRET_BYTES = 32;
@@ -29,7 +30,7 @@ public record AccessToken(String name, TokenRole role, String created, String ha
     return PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(random);
   }
 
-  /** The hash of a secret. */
+  /** Returns the SHA-256 hash of a secret, in hexadecimal digits. */
   public static String hash(String secret) {
     try {
       return HexFormat.of()

@@ -19,32 +19,35 @@ import toystore.db.log.tls.PemFile;
 
 /**
  * The private certificate authority of a store. It issues certificates to nodes, operators and
- * monitoring programs. Nobody else can issue a certificate that the nodes accept.
+ * monitoring programs. The nodes accept no certificate from another issuer.
  *
- * <p>A certificate names its owner and role, so a front end cannot write to the order log. The
- * JDK's {@code keytool} issues the certificates, because Bouncy Castle's large signed jars would
- * delay the start of every command. They are PEM files, which Prometheus and curl read too.
+ * <p>A certificate contains the name and the role of its owner. Nodes check the role, so that a
+ * front end, for example, cannot write to the Raft log of the order replicas.
+ *
+ * <p>This class runs the JDK's {@code keytool} to issue certificates. It does not use the library
+ * Bouncy Castle, whose large signed jars would delay the start of every command. Certificates are
+ * stored as PEM files, which Prometheus and curl can read too.
  */
 public final class CertificateAuthority {
   private static final Duration AUTHORITY_VALIDITY = Duration.ofDays(3650);
 
-  /** The types of host names and IP addresses among the subject alternative names. */
+  /** The X.509 type codes of a subject alternative name: 2 for a host name, 7 for an IP address. */
   private static final int DNS_TYPE = 2;
 
   private static final int IP_TYPE = 7;
 
-  /** A certificate is valid from an hour ago, because the clocks of hosts differ. */
+  /** How far a new certificate is backdated, so that a host whose clock is behind accepts it. */
   private static final Duration HEAD_START = Duration.ofHours(1);
 
   private final CertificateFiles files;
   private final String cluster;
   private final Clock clock;
 
-  /** An issued certificate. */
+  /** The owner and the expiry time of a certificate that was just issued. */
   public record Issued(PeerIdentity owner, Instant expires) {}
 
   /**
-   * Creates an object for an authority, whether it exists or not.
+   * Creates an instance for the authority in the given files. The files need not exist yet.
    *
    * @param cluster the name of the store
    */
@@ -52,19 +55,19 @@ public final class CertificateAuthority {
     this(files, cluster, Clock.systemUTC());
   }
 
-  /** Creates an object for an authority that dates its certificates by this clock. */
+  /** Creates an instance that takes the validity dates of its certificates from the given clock. */
   public CertificateAuthority(CertificateFiles files, String cluster, Clock clock) {
     this.clock = clock;
     this.files = files;
     this.cluster = cluster;
   }
 
-  /** Whether the authority exists. */
+  /** Returns whether the certificate file of the authority exists. */
   public boolean exists() {
     return Files.exists(files.authority());
   }
 
-  /** Whether this computer has the private key of the authority. */
+  /** Returns whether this computer has the private key of the authority. */
   public boolean canIssue() {
     return Files.exists(files.authorityKey());
   }
@@ -96,30 +99,39 @@ public final class CertificateAuthority {
   }
 
   /**
-   * Creates an authority that issues all further certificates. The old key is not needed. Earlier
-   * authorities remain trusted until {@link #distrustPredecessors}.
+   * Creates a new authority, which issues all further certificates. This does not need the private
+   * key of the old authority. Earlier authorities remain trusted until {@link
+   * #distrustPredecessors} is called.
    */
   public void createSuccessor() throws IOException, InterruptedException {
     try (ChangeLock _ = ChangeLock.of(files.directory());
         KeytoolProcess keytool = new KeytoolProcess()) {
-      // With a name of its own, the issuer of a certificate tells the authorities apart.
+      // Each authority gets a unique name, so that the issuer field of a certificate shows which
+      // authority has signed it.
       PemFile successor = newAuthority(keytool, "authority-" + clock.millis());
       List<X509Certificate> trusted = new ArrayList<>(successor.certificates());
       trusted.addAll(PemFile.read(files.authority()).certificates());
-      // The key comes last, so that a crash leaves no key whose certificates nobody trusts.
+      // Write the trusted certificates first and the private key last. Otherwise a crash in between
+      // would leave a private key that signs certificates that nobody trusts.
       new PemFile(null, trusted).write(files.authority());
       successor.write(files.authorityKey());
     }
   }
 
-  /** Leaves only the authority that issues certificates in the file of trusted authorities. */
+  /**
+   * Removes all earlier authorities from the file of trusted authorities. Only the current
+   * authority remains.
+   */
   public void distrustPredecessors() throws IOException {
     try (ChangeLock _ = ChangeLock.of(files.directory())) {
       new PemFile(null, PemFile.read(files.authorityKey()).certificates()).write(files.authority());
     }
   }
 
-  /** Issues a certificate with a new key for toyctl on another host, and writes no file. */
+  /**
+   * Issues an operator certificate with a new private key, for use by toyctl on another host.
+   * Returns both without writing a file.
+   */
   public PemFile issueOperator(Duration validity) throws IOException, InterruptedException {
     return sign(
         new PeerIdentity(cluster, PeerRole.OPERATOR, CertificateFiles.OPERATOR),
@@ -128,10 +140,12 @@ public final class CertificateAuthority {
   }
 
   /**
-   * Issues a certificate with a new key. It replaces an earlier certificate of the same owner.
+   * Issues a certificate with a new private key, and writes both to the owner's file. This replaces
+   * any earlier certificate of the same owner.
    *
    * @param hosts the host names and IP addresses for which the certificate of a node is valid
-   * @throws IOException if the files cannot be read or written, or if the name is reserved
+   * @throws IOException if the files cannot be read or written, or if the name is reserved for the
+   *     files of the authority
    */
   public Issued issue(PeerRole role, String name, Collection<String> hosts, Duration validity)
       throws IOException, InterruptedException {
@@ -165,7 +179,9 @@ public final class CertificateAuthority {
     }
   }
 
-  /** Replaces a certificate by a new one with a new key, the same owner and the same hosts. */
+  /**
+   * Replaces a certificate with a new one that has a new private key, but the same owner and hosts.
+   */
   public Issued renew(String name, Duration validity) throws IOException, InterruptedException {
     try (ChangeLock _ = ChangeLock.of(files.directory())) {
       X509Certificate old = PemFile.read(files.of(name)).certificates().getFirst();
@@ -176,7 +192,10 @@ public final class CertificateAuthority {
     }
   }
 
-  /** The host names and addresses in the certificate of an owner; none without a certificate. */
+  /**
+   * Returns the host names and IP addresses in the certificate of the named owner, or an empty list
+   * if the owner has no certificate.
+   */
   public List<String> hostsOf(String name) throws IOException {
     Path file = files.of(name);
     try {
@@ -196,7 +215,7 @@ public final class CertificateAuthority {
             .toList();
   }
 
-  /** The names in a certificate, in the form in which keytool expects them. */
+  /** Formats the subject alternative names of a certificate as keytool expects them. */
   private static String names(PeerIdentity owner, Collection<String> hosts) {
     List<String> names = new ArrayList<>();
     names.add("uri:" + owner.uri());
@@ -208,7 +227,8 @@ public final class CertificateAuthority {
   }
 
   private List<String> arguments(String name, Duration validity, String... extensions) {
-    // A relative time, because keytool reads an absolute one in its own time zone.
+    // Pass the start date as an offset from now, because keytool would interpret an absolute time
+    // in its own time zone.
     long begin = Duration.between(Instant.now(), clock.instant()).minus(HEAD_START).toSeconds();
     List<String> arguments =
         new ArrayList<>(

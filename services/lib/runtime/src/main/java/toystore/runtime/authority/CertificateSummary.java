@@ -6,10 +6,11 @@ import java.security.cert.X509Certificate;
 import toystore.db.log.tls.PemFile;
 
 /**
- * What decides how long a certificate remains usable.
+ * The issuer and the expiry time of a certificate. A certificate is usable until it expires or
+ * until its issuer is distrusted.
  *
- * @param issuer the distinguished name of the authority that has issued it
- * @param expiryMs its end, in milliseconds since 1970
+ * @param issuer the distinguished name of the authority that has issued the certificate
+ * @param expiryMs when the certificate expires, in milliseconds since 1970
  */
 public record CertificateSummary(String issuer, long expiryMs) {
   public static CertificateSummary of(X509Certificate certificate) {

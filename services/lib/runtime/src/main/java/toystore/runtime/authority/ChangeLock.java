@@ -16,7 +16,10 @@ import java.time.Duration;
 final class ChangeLock implements Closeable {
   private static final String NAME = ".lock";
 
-  /** A busy host can need many seconds to issue a certificate. */
+  /**
+   * The longest wait for the lock. The holder of the lock can need many seconds to issue a
+   * certificate on a busy host.
+   */
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private static final Duration POLL = Duration.ofMillis(10);
@@ -28,10 +31,10 @@ final class ChangeLock implements Closeable {
   }
 
   /**
-   * Waits until no other process changes files in this directory, and takes the lock. The lock ends
-   * with {@link #close}, or with the process.
+   * Waits until the lock of the directory is free, and acquires it. The lock is released by {@link
+   * #close}, or when the process ends.
    *
-   * @throws IOException if another process has the lock for a minute, or if the directory cannot be
+   * @throws IOException if the lock is still held after a minute, or if the directory cannot be
    *     written
    */
   static ChangeLock of(Path directory) throws IOException {

@@ -21,8 +21,9 @@ import java.util.List;
 import toystore.db.log.tls.PemFile;
 
 /**
- * Creates keys and certificates with the program keytool, which is part of every JDK. The programs
- * exchange keys through a temporary file with a random password, which only its owner can read.
+ * Creates private keys and certificates by running keytool, which is part of every JDK. This
+ * process and keytool exchange them through a temporary key store file. The file has a random
+ * password, and only its owner can read it.
  */
 final class KeytoolProcess implements AutoCloseable {
   private static final String PASSWORD_VARIABLE = "TOYCTL_KEYSTORE_PASSWORD";
@@ -32,8 +33,10 @@ final class KeytoolProcess implements AutoCloseable {
   private static final int PASSWORD_BYTES = 16;
 
   /**
-   * Nobody can guess a random password of 128 bits, so the file needs no slow derivation of its
-   * keys, which would take most of the time. The store writes no other key store.
+   * The properties that set the number of key derivation iterations for a PKCS12 file. This class
+   * sets them all to 1, because the derivation would otherwise take most of the time. That is safe
+   * because nobody can guess a random password of 128 bits. The properties apply to the whole JVM,
+   * but the store writes no other key store.
    */
   private static final List<String> ITERATIONS =
       List.of(
@@ -46,7 +49,7 @@ final class KeytoolProcess implements AutoCloseable {
   private final String password;
 
   KeytoolProcess() throws IOException {
-    // Java gives temporary directories to their owner only.
+    // Java creates a temporary directory so that only its owner can access it.
     this.directory = Files.createTempDirectory("toyctl-certificates");
     this.store = directory.resolve("keys.p12");
     byte[] random = new byte[PASSWORD_BYTES];
@@ -56,7 +59,7 @@ final class KeytoolProcess implements AutoCloseable {
   }
 
   /**
-   * Creates a key and a certificate that signs itself.
+   * Creates a private key and a self-signed certificate.
    *
    * @param arguments the arguments of keytool that describe the certificate
    */
@@ -67,7 +70,7 @@ final class KeytoolProcess implements AutoCloseable {
   }
 
   /**
-   * Creates a key, and a certificate that an authority signs.
+   * Creates a private key, and a certificate that the given authority signs.
    *
    * @param arguments the arguments of keytool that describe the certificate
    */
@@ -128,7 +131,8 @@ final class KeytoolProcess implements AutoCloseable {
       KeyStore keys = KeyStore.getInstance(STORE_TYPE);
       keys.load(in, password.toCharArray());
       Key key = keys.getKey(CREATED, password.toCharArray());
-      // The chain ends with the authority, whose certificate has a file of its own.
+      // Keep only the first certificate of the chain. The last one is the authority's certificate,
+      // which is stored in a separate file.
       Certificate own = keys.getCertificateChain(CREATED)[0];
       return new PemFile((PrivateKey) key, List.of((X509Certificate) own));
     } catch (GeneralSecurityException e) {

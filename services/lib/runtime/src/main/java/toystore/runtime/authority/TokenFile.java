@@ -17,19 +17,23 @@ import toystore.db.log.files.BoundedInput;
 import toystore.db.log.tls.OwnerOnlyFile;
 
 /**
- * The access tokens of a host until the order log has taken them over. Each line contains the name,
- * the role, the day of creation and the hash of one token, and no secret. A second file lists the
- * changes, because the log may have taken the first one over already.
+ * The file in which a host keeps access tokens. A new store uses these files until the order leader
+ * has copied their tokens into its Raft log. From then on, only the tokens in the Raft log are
+ * valid. Each line of the file contains the name, the role, the day of creation and the hash of one
+ * token, but never the secret.
  *
- * <p>{@code toyctl} notes a change in that file, {@code token-changes}, if it cannot use the log.
- * The front ends of the host pass it on. A noted revocation ends every token with its name, also a
- * newer one.
+ * <p>If {@code toyctl} cannot write a change to the Raft log, it changes this file instead. It also
+ * appends the change to a second file, {@code token-changes}, because the tokens may have been
+ * copied into the Raft log already. The front ends of the host forward these changes to the Raft
+ * log. A forwarded revocation revokes every token with the given name, even a token that was
+ * created after the revocation was recorded.
  */
 public record TokenFile(Path path) {
   private static final int FIELDS = 4;
 
   /**
-   * A change that the front ends of this host pass on to the log.
+   * The creation or revocation of a token, which the front ends of this host forward to the Raft
+   * log of the order replicas.
    *
    * @param created the new token, or null if all tokens with the name are revoked
    */
@@ -51,7 +55,7 @@ public record TokenFile(Path path) {
   }
 
   /**
-   * Reads all tokens. A file that does not exist contains none.
+   * Reads all tokens. Returns an empty list if the file does not exist.
    *
    * @throws IOException if the file is unreadable or invalid; the message names the file
    */
@@ -59,7 +63,10 @@ public record TokenFile(Path path) {
     return read(path, TokenFile::token);
   }
 
-  /** Reads the changes, oldest first, in the same way. */
+  /**
+   * Reads the recorded changes, oldest first. Treats a missing or invalid file as {@link #read()}
+   * does.
+   */
   public List<Change> changes() throws IOException {
     return read(changesPath(), Change::parse);
   }
@@ -90,10 +97,10 @@ public record TokenFile(Path path) {
   }
 
   /**
-   * Adds a token.
+   * Creates a token and adds it to the file.
    *
    * @param created the current day, as {@code YYYY-MM-DD}
-   * @return the secret, which nobody can find out later, or null if a token has this name already
+   * @return the secret, which cannot be recovered later, or null if a token has this name already
    */
   public @Nullable String add(String name, TokenRole role, String created) throws IOException {
     try (ChangeLock _ = lock()) {
@@ -122,7 +129,10 @@ public record TokenFile(Path path) {
     }
   }
 
-  /** Deletes a token that the log has ended, so that no later store takes it from these files. */
+  /**
+   * Deletes a token from both files when toyctl revokes or replaces it directly in the Raft log.
+   * Otherwise a store that is later created from these files would accept the token again.
+   */
   public void forget(String name) throws IOException {
     try (ChangeLock _ = lock()) {
       List<Change> changes = changes();

@@ -4,18 +4,21 @@ import java.util.Locale;
 
 /** What a client with an access token may do. */
 public enum TokenRole {
-  /** Read products, orders and the state of the store. */
+  /** May read products, orders and the state of the store. */
   READ,
-  /** Also buy. */
+  /** May do everything that {@link #READ} may, and buy. */
   BUY,
-  /** Only admit tickets, and read products and pools. */
+  /** May only admit tickets, and read products and pools. */
   DOOR,
-  /** All of the above, and cancel orders, list checkouts, read the feed, and see who has bought. */
+  /**
+   * May do everything that the roles above may. May also cancel orders, list checkouts, read the
+   * feed, and see who has bought.
+   */
   SELL,
-  /** Also operate the store. */
+  /** May do everything that {@link #SELL} may, and operate the store. */
   OPERATE;
 
-  /** The name of the role in files and on the command line. */
+  /** Returns the name of the role as it is written in files and on the command line. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -1,21 +1,28 @@
 package toystore.runtime.call;
 
 /**
- * Starts the threads for which a call waits. In a rush on a busy machine, a virtual thread waits
- * many seconds for its turn. Duties such as a lease therefore run on platform threads, and so must
- * whatever they wait for.
+ * Starts the background threads that work for a call to another node, for example by opening a
+ * connection.
+ *
+ * <p>When many buyers arrive at once on a busy machine, a virtual thread can wait many seconds to
+ * be scheduled. Time-critical tasks, such as the renewal of a lease, therefore run on platform
+ * threads. Any background thread that such a task waits for must be a platform thread too.
  */
 final class CallThreads {
   private CallThreads() {}
 
-  /** Takes a virtual thread if none of the platform is wanted, or if the system refuses one. */
+  /**
+   * Runs the task on a new thread. Uses a virtual thread if {@code platform} is false, or if the
+   * operating system refuses to create a platform thread.
+   */
   static void start(String name, boolean platform, Runnable task) {
     if (platform) {
       try {
         Thread.ofPlatform().daemon().name(name).start(task);
         return;
       } catch (OutOfMemoryError _) {
-        // A slow call is better than the end of the calling thread.
+        // Fall back to a virtual thread. The call may be slow, but this error would end the calling
+        // thread.
       }
     }
     Thread.ofVirtual().name(name).start(task);

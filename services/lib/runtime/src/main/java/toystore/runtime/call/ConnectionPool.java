@@ -11,14 +11,20 @@ import org.jspecify.annotations.Nullable;
 import toystore.internal.time.Deadline;
 
 /**
- * The idle connections to one node for one protocol (messages or HTTP). The next call takes the
- * connection that was used last. Connections that were needed only during a busy time therefore
- * become old, and the pool closes them.
+ * The idle connections to one node for one protocol: HTTP, or the store's binary messages. A call
+ * takes the most recently used connection. Extra connections from a busy period therefore stay
+ * idle, and the pool closes them after a while.
  *
- * <p>A TLS handshake costs far more than a call. If each call that gives up caused another one, a
- * slow node would get ever more work, and never answer in time again. So the pool opens one
- * connection at a time, keeps connections that arrive or answer late, and opens few while several
- * answers are overdue.
+ * <p>A TLS handshake costs far more than a call. If each call that times out caused a new
+ * handshake, a slow node would get ever more work and would never answer in time again. The pool
+ * prevents this in three ways:
+ *
+ * <ul>
+ *   <li>It opens only one connection at a time.
+ *   <li>It keeps a connection even if the handshake or the answer completes after the caller has
+ *       given up.
+ *   <li>It pauses between new connections while several answers are overdue.
+ * </ul>
  */
 final class ConnectionPool {
   /**
@@ -27,15 +33,25 @@ final class ConnectionPool {
    */
   private static final long MAX_IDLE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-  /** How long the pool waits for a step of a handshake, or for an answer that is late. */
+  /**
+   * The base time limit for each step of a TLS handshake, and for receiving a late answer. An
+   * answer is late if its caller has stopped waiting for it.
+   */
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
   private static final int MAX_DOUBLINGS = 2;
 
-  /** With this number of late answers outstanding, the pool pauses between new connections. */
+  /**
+   * The number of outstanding late answers at which the pool begins to pause between new
+   * connections.
+   */
   private static final int MAX_LATE = 3;
 
-  /** Short enough for the end of a partition, after which the old connections can stay silent. */
+  /**
+   * The pause between new connections while too many answers are late. It is kept short because the
+   * old connections can stay silent after a network partition has ended, and calls then need new
+   * connections.
+   */
   private static final Duration LATE_PAUSE = Duration.ofSeconds(4);
 
   private final AtomicInteger late = new AtomicInteger();
@@ -44,7 +60,10 @@ final class ConnectionPool {
   private volatile CompletableFuture<Void> returned = CompletableFuture.completedFuture(null);
   private volatile boolean closed;
 
-  /** A node with a long queue can only work it off if its callers wait longer. */
+  /**
+   * How often the time limit for handshakes and late answers has been doubled after a timeout. An
+   * overloaded node can only work off its queue if its callers wait longer.
+   */
   private volatile int doublings;
 
   private final NodeAddress address;
@@ -62,9 +81,9 @@ final class ConnectionPool {
   }
 
   /**
-   * Tries to add a connection, unless an attempt is under way. The future completes when the
-   * attempt ends or a connection is returned. Any caller may take it, so the pool can be empty
-   * again.
+   * Starts to open a connection, unless an attempt or a pause is already under way. The returned
+   * future completes when that attempt or pause ends, or when any connection is put back. Another
+   * caller may take that connection first, so the pool can be empty again by then.
    */
   synchronized CompletableFuture<?> grow(int connectMs) {
     if (opening.isDone()) {
@@ -75,7 +94,8 @@ final class ConnectionPool {
       } else {
         lateOpening = Deadline.in(LATE_PAUSE);
         opening =
-            // Any waiting caller may need this connection, so it must wait behind no buyers.
+            // Connect on a platform thread. A time-critical caller may need this connection, and a
+            // virtual thread would queue behind the requests of buyers.
             inBackground(
                 "connect", true, patience -> putBack(open(connectMs, (int) patience.toMillis())));
       }
@@ -94,12 +114,15 @@ final class ConnectionPool {
         : new HttpConnection(address, connectMs, handshakeMs);
   }
 
-  /** Notes that the node has answered a call in time. */
+  /** Records that the node has answered a call in time, which resets the doubled time limit. */
   void answered() {
     doublings = 0;
   }
 
-  /** Returns a connection to the pool when the answer has arrived for which nobody waits. */
+  /**
+   * Takes over a connection whose caller has stopped waiting for the answer. Reads and discards the
+   * answer in the background, and then puts the connection back into the pool.
+   */
   void putBackLate(PersistentConnection connection) {
     late.incrementAndGet();
     inBackground(

@@ -19,13 +19,15 @@ public final class HostLookup {
   private @Nullable CompletableFuture<InetAddress> running;
 
   /**
+   * Creates a look-up for the given host.
+   *
    * @param host an IP address, with or without the brackets of a URL, or a host name
    */
   public HostLookup(String host) {
     this.host = host;
   }
 
-  /** The IP address without brackets, or the host name. */
+  /** Returns the host name, or the IP address without brackets. */
   public String name() {
     return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
   }

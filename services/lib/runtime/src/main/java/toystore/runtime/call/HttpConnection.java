@@ -45,7 +45,7 @@ public final class HttpConnection extends PersistentConnection {
     return ("GET " + path + " HTTP/1.1\r\nHost: " + authority + "\r\n\r\n").getBytes(ISO_8859_1);
   }
 
-  /** Whether another request can be sent on this connection. */
+  /** Returns whether another request can be sent on this connection. */
   public boolean reusable() {
     return reusable;
   }

@@ -7,7 +7,10 @@ import toystore.internal.message.MessageFrames;
 import toystore.internal.message.NodeReply;
 import toystore.internal.time.Deadline;
 
-/** A connection for messages to another node ({@link MessageFrames}). */
+/**
+ * A connection to another node that carries the store's binary messages instead of HTTP. {@link
+ * MessageFrames} defines their format.
+ */
 final class MessageConnection extends PersistentConnection {
   private final byte[] buffer = new byte[1 << 10];
   private boolean preambleSent;

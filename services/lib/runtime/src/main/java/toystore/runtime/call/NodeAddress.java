@@ -12,10 +12,11 @@ import toystore.db.log.tls.EncryptedSockets;
 import toystore.internal.time.Deadline;
 
 /**
- * The address of a node's listener.
+ * The address at which a node listens for connections.
  *
- * @param encrypted whether connections to the listener use TLS
- * @param context has the certificate of the caller; null stands for the default of the JVM
+ * @param encrypted whether connections to the node use TLS
+ * @param context the TLS context with the certificate that the caller presents, or null to use the
+ *     JVM's default context
  */
 public record NodeAddress(
     HostLookup host, int port, boolean encrypted, @Nullable SSLContext context) {
@@ -47,7 +48,10 @@ public record NodeAddress(
     return new NodeAddress(host, port, encrypted, own);
   }
 
-  /** The index in a URL at which its path begins, or the length of the URL without a path. */
+  /**
+   * Returns the index at which the path of a URL begins, or the length of the URL if it has no
+   * path.
+   */
   public static int endOfAuthority(String url) {
     int slash = url.indexOf('/', HTTPS.length());
     return slash < 0 ? url.length() : slash;
@@ -75,11 +79,11 @@ public record NodeAddress(
   }
 
   /**
-   * Encrypts a new connection if this address requires it. The certificate of the node must be
-   * valid for its host.
+   * Performs the TLS handshake on a new connection if this address uses TLS. The certificate of the
+   * node must be valid for its host.
    *
-   * @param timeoutMs how long to wait for each message of the node, in milliseconds
-   * @return the encrypted connection, or {@code connection} itself
+   * @param timeoutMs how long to wait for each handshake message of the node, in milliseconds
+   * @return the encrypted connection, or {@code connection} itself if this address does not use TLS
    */
   public Socket encrypt(Socket connection, int timeoutMs) throws IOException {
     if (!encrypted) {

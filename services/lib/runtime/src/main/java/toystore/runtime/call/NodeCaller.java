@@ -18,9 +18,8 @@ import toystore.internal.text.FailureText;
 import toystore.internal.time.Deadline;
 
 /**
- * Makes {@link Call}s to other nodes. Each is one attempt at one node, and the user of this
- * interface decides whether to repeat it. If no reply arrives, the node may or may not have
- * executed the call.
+ * Makes {@link Call}s to other nodes. Each method makes one attempt at one node, and leaves retries
+ * to its caller. If no reply arrives, the node may or may not have executed the call.
  */
 public interface NodeCaller {
   /**
@@ -44,7 +43,10 @@ public interface NodeCaller {
     }
   }
 
-  /** Like {@link #ask}, but does not wait. The future fails at the timeout at the latest. */
+  /**
+   * Makes a call like {@link #ask}, but without blocking. The future fails if no answer has arrived
+   * by the timeout.
+   */
   default <A> CompletableFuture<A> askLater(
       String node, CallRequest<?, A> request, Duration timeout) {
     return call(node + request.address(), request.body(), timeout)
@@ -59,8 +61,9 @@ public interface NodeCaller {
   }
 
   /**
-   * Makes a call on the calling thread, which costs less than {@link #ask} and waits behind no
-   * other thread. Returns the reply, whatever its status is.
+   * Makes a call on the calling thread. This costs less than {@link #ask}, and the call does not
+   * have to wait for another thread to be scheduled. Returns the raw reply, even if its status is
+   * an error.
    */
   default NodeReply exchange(
       String node, CallRequest<?, ?> request, Duration timeout, SilentNodePolicy silence)
@@ -69,13 +72,16 @@ public interface NodeCaller {
   }
 
   /**
-   * Sends a message, or an HTTP GET request if the body is null. If no response arrives, the future
-   * fails with an {@link java.io.IOException}, and the other node may or may not have executed the
-   * call. Cancelling the future ends the wait.
+   * Sends the body as a binary message, or sends an HTTP GET request if the body is null. If no
+   * response arrives, the future fails with an {@link java.io.IOException}, and the other node may
+   * or may not have executed the call. Cancelling the future ends the wait.
    */
   CompletableFuture<NodeReply> call(String url, byte @Nullable [] body, Duration timeout);
 
-  /** Lengthens the time after which users of this caller take a silent node for lost. */
+  /**
+   * Returns the object that extends timeouts while this machine is slow. Users of this caller apply
+   * it to the time after which they treat a silent node as failed.
+   */
   default Patience patience() {
     return Patience.none();
   }

@@ -14,7 +14,10 @@ import toystore.internal.text.FailureText;
 import toystore.settings.ConfigException;
 import toystore.settings.StoreConfig;
 
-/** Gives toyctl, or each node of this process, its certificate. */
+/**
+ * Loads and caches the certificates with which this process identifies itself. toyctl has one
+ * certificate. A process that runs nodes has one certificate for each of its nodes.
+ */
 public final class OwnCertificate {
   private record Own(ProcessCertificate certificate, SSLContext context) {}
 
@@ -22,12 +25,15 @@ public final class OwnCertificate {
 
   private OwnCertificate() {}
 
-  /** The certificate that was read for this name. */
+  /** Returns the certificate that {@link #use} or {@link #read} has loaded for this name. */
   public static ProcessCertificate get(String name) {
     return requireNonNull(BY_NAME.get(name), "this node has no certificate").certificate();
   }
 
-  /** The context that presents the certificate of this name, or null if none was read. */
+  /**
+   * Returns the TLS context that presents the certificate with this name, or null if that
+   * certificate has not been loaded.
+   */
   public static @Nullable SSLContext context(String name) {
     Own own = BY_NAME.get(name);
     return own == null ? null : own.context();
@@ -50,7 +56,10 @@ public final class OwnCertificate {
     return certificate;
   }
 
-  /** Like {@link #use}, but leaves the default of the JVM to another node of this process. */
+  /**
+   * Reads a certificate like {@link #use}, but does not change the JVM's default. If several nodes
+   * share a process, only the first node sets the default.
+   */
   public static @Nullable ProcessCertificate read(StoreConfig config, String name) {
     if (!config.security().encrypted()) {
       return null;

@@ -27,7 +27,10 @@ public abstract class PersistentConnection implements Closeable {
     }
   }
 
-  /** The caller gave up before the first byte of the answer, which can still be received. */
+  /**
+   * The caller stopped waiting before the first byte of the answer arrived. The connection is still
+   * intact, so {@link PersistentConnection#receive} can read the answer later.
+   */
   public static final class UnansweredException extends SocketTimeoutException {
     private static final long serialVersionUID = 1L;
 
@@ -36,7 +39,7 @@ public abstract class PersistentConnection implements Closeable {
     }
   }
 
-  /** The connection below the encryption. Closing it also ends a write that is blocked. */
+  /** The plain TCP socket underneath TLS. Closing it also aborts a blocked write. */
   private final Socket socket;
 
   private final InputStream in;
@@ -83,7 +86,9 @@ public abstract class PersistentConnection implements Closeable {
     return receive(deadline, silence);
   }
 
-  /** Reads the answer to the last request, also after an {@link UnansweredException}. */
+  /**
+   * Reads the answer to the last request. May be called again after an {@link UnansweredException}.
+   */
   public abstract NodeReply receive(Deadline deadline, SilentNodePolicy silence) throws IOException;
 
   /** Sends the bytes of a request. */

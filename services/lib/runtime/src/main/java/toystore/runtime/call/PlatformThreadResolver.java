@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks up names on platform threads. A look-up blocks its carrier thread, so a few look-ups on
- * virtual threads would hold up all virtual threads of the process while a name server does not
- * answer. The JDK finds this class by its name in {@code META-INF/services}.
+ * Runs DNS look-ups on platform threads. A look-up on a virtual thread blocks the carrier thread.
+ * If a name server does not answer, a few such look-ups would stall all virtual threads of the
+ * process. The JDK finds this class by its name in {@code META-INF/services}.
  */
 public final class PlatformThreadResolver extends InetAddressResolverProvider {
   @Override
@@ -34,8 +34,9 @@ public final class PlatformThreadResolver extends InetAddressResolverProvider {
 
     @Override
     public String lookupByAddress(byte[] address) throws UnknownHostException {
-      // Helidon asks for the name of each client before its TLS handshake, which a dead name server
-      // would stall. The store needs no such name; the JDK then uses the text of the address.
+      // Refuse all reverse look-ups. Helidon requests the host name of each client before the TLS
+      // handshake, so a dead name server would stall the handshake. The store does not need these
+      // names. After this exception, the JDK uses the IP address as the name.
       throw new UnknownHostException("names of addresses are not looked up");
     }
 

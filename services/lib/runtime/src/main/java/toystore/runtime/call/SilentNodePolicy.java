@@ -6,7 +6,7 @@ import java.util.function.BooleanSupplier;
 /**
  * Decides how long a caller waits for a node that sends nothing.
  *
- * @param interval how long the caller waits for a byte before each call of {@code keepWaiting}
+ * @param interval how long the caller waits for data before it asks {@code keepWaiting} again
  * @param keepWaiting returns whether the caller continues to wait
  */
 public record SilentNodePolicy(Duration interval, BooleanSupplier keepWaiting) {

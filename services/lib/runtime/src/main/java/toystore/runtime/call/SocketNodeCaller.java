@@ -40,7 +40,7 @@ import toystore.internal.time.Deadline;
 public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
   private static final long GUARD_INTERVAL_MS = 200;
 
-  /** The time until the next check if the guard has found no exchange in progress. */
+  /** The pause between two runs of {@link #closeOverdue} while no exchange is in progress. */
   private static final long GUARD_REST_MS = 1_000;
 
   /** The connections to one node. */
@@ -85,7 +85,10 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
     this(connectTimeout, null);
   }
 
-  /** Creates a caller that presents the certificate in this context, or the default one if null. */
+  /**
+   * Creates a caller that presents the certificate of the given TLS context. If the context is
+   * null, the caller uses the JVM's default context.
+   */
   public SocketNodeCaller(Duration connectTimeout, @Nullable SSLContext context) {
     this(connectTimeout, context, Patience.ofThisMachine());
   }
@@ -98,7 +101,10 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
     guard.start(Thread.ofPlatform(), guardPause(), this::guardPause, this::closeOverdue);
   }
 
-  /** Creates a caller with connections of its own, which shares the patience of this one. */
+  /**
+   * Creates a caller that has separate connections, but shares the {@link Patience} with which this
+   * caller extends timeouts on a slow machine.
+   */
   public SocketNodeCaller withOwnConnections() {
     return new SocketNodeCaller(connectTimeout, context, patience);
   }
@@ -115,7 +121,8 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
   private void closeOverdue() {
     long now = System.nanoTime();
     for (PersistentConnection connection : busy) {
-      // A read ends by itself at the deadline, and its connection may still be of use.
+      // Wait a little beyond the deadline. A read times out by itself at the deadline, and its
+      // connection may then still be reused.
       if (now - connection.markNanos > TimeUnit.MILLISECONDS.toNanos(GUARD_INTERVAL_MS)) {
         connection.close();
       }
@@ -131,7 +138,8 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
   @Override
   public CompletableFuture<NodeReply> call(String url, byte @Nullable [] body, Duration timeout) {
     CompletableFuture<NodeReply> reply = new CompletableFuture<>();
-    // Messages are too many for a platform thread each.
+    // Only an HTTP request (which has no body) may get a platform thread. Binary messages are too
+    // frequent to start a platform thread for each.
     boolean platform = body == null && CallThreads.callerIsPlatform();
     CallThreads.start(
         "call",
@@ -168,8 +176,8 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
       try {
         return exchange(connection, request, deadline, silence, pool);
       } catch (PersistentConnection.StaleException e) {
-        // The other node has closed the idle connection, or has been restarted. A new connection
-        // might work.
+        // If the connection came from the pool, the other node has probably closed it while it was
+        // idle, or has been restarted. In that case, retry on another connection.
         if (kept == null) {
           throw e;
         }
@@ -205,7 +213,10 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
     }
   }
 
-  /** The pool connects on another thread, so that the policy can end the wait for a silent host. */
+  /**
+   * Waits until the pool can provide a connection. The pool connects on another thread, so {@code
+   * silence} can end this wait if the host does not respond.
+   */
   private PersistentConnection open(
       ConnectionPool pool, Deadline deadline, SilentNodePolicy silence) throws IOException {
     while (!closed) {

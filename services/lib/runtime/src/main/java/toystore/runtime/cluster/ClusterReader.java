@@ -19,30 +19,40 @@ import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
 
 /**
- * Asks all nodes of a store for their status at the same time. Each node has at most one open
- * request, which all callers share and which can outlast them. The reader remembers the last answer
- * of each node, so that the state says what a node had before it failed. Thread-safe.
+ * Asks all nodes of a store for their status in parallel. At most one request to each node is in
+ * flight. Concurrent callers share that request, and it continues even after they have stopped
+ * waiting. The reader remembers the last answer of each node, so it can report what a failed node
+ * had stored before its failure. Thread-safe.
  */
 public final class ClusterReader {
-  /** How long a live view waits for a node that has answered the previous request. */
+  /** How long {@link #glance} waits for a node that has answered the previous request. */
   private static final Duration PATIENCE = Duration.ofMillis(120);
 
-  /** How long anybody waits for a node that has not. */
+  /** How long {@link #glance} waits for a node that has not answered the previous request. */
   private static final Duration PATIENCE_WITH_SILENT = Duration.ofMillis(20);
 
-  /** In a rush, a node that works can be slow for seconds. */
+  /**
+   * The time limit of a status request while the store is busy. Under heavy load, even a healthy
+   * node can take seconds to answer.
+   */
   private static final Duration LIMIT_WHEN_BUSY = Duration.ofSeconds(3);
 
   /**
-   * A status request.
+   * A status request to one node.
    *
-   * @param answer completes normally, at the latest when the limit has passed
-   * @param patience until when a live view waits for the answer
-   * @param previous the outcome of the request before this one, or null if this is the first
+   * @param answer the outcome. It never completes exceptionally, and it completes by the time limit
+   *     of the request
+   * @param patience the deadline until which {@link ClusterReader#glance} waits for the answer
+   * @param previous the outcome of the previous request to this node, or null if this is the first
+   *     request
    */
   private record Request(
       CompletableFuture<NodeAnswer> answer, Deadline patience, @Nullable NodeAnswer previous) {
-    /** The answer if it arrives in time, or else the previous one. */
+    /**
+     * Returns the answer if it arrives within the short wait, and otherwise the outcome of the
+     * previous request. The first request to a node has no previous outcome, so it is awaited in
+     * full.
+     */
     NodeAnswer awaitBriefly() throws InterruptedException {
       try {
         if (previous != null) {
@@ -70,11 +80,14 @@ public final class ClusterReader {
   private volatile @Nullable ClusterState latest;
 
   /**
-   * @param settings returns the present settings, whose nodes can change
+   * Creates a reader.
+   *
+   * @param settings returns the current settings, whose list of nodes can change
    * @param observer the name of the node or program that asks
-   * @param limit the time without an answer after which a node counts as unreachable
-   * @param busy whether the store is so busy that a slow node counts as late for longer
-   * @param patience lengthens the limit on a slow machine
+   * @param limit the time without an answer after which a node is reported as unreachable
+   * @param busy returns whether the store is under heavy load. The reader then uses a longer time
+   *     limit before it reports a node as unreachable
+   * @param patience extends the time limit on a slow machine
    */
   public ClusterReader(
       Supplier<StoreConfig> settings,
@@ -92,8 +105,9 @@ public final class ClusterReader {
   }
 
   /**
-   * Returns the state for a live view, which no node may delay. A node that has not answered yet
-   * appears as late, with its previous answer.
+   * Returns the state of the store quickly, for a live display that a slow node must not delay. A
+   * node that has not answered after a short wait is marked as late, and appears with its previous
+   * answer.
    */
   public ClusterState glance() throws InterruptedException {
     StoreConfig config = settings.get();
@@ -114,7 +128,8 @@ public final class ClusterReader {
   }
 
   /**
-   * Like {@link #glance}, but first gives each late node the whole limit, unless the store is busy.
+   * Returns the state of the store like {@link #glance}, but waits up to the full time limit for
+   * nodes that are late. Skips this extra wait while the store is busy.
    */
   public ClusterState read() throws InterruptedException {
     ClusterState state = glance();
@@ -122,16 +137,16 @@ public final class ClusterReader {
       return state;
     }
     List.copyOf(requests.values()).forEach(request -> request.answer().join());
-    // The other nodes may have elected a leader in the meantime.
+    // Ask all nodes again, because they may have elected a leader during the wait.
     return glance();
   }
 
-  /** The state that was read last, or null. */
+  /** Returns the most recently read state, or null if no state has been read yet. */
   public @Nullable ClusterState latest() {
     return latest;
   }
 
-  /** Whether a node did not answer when the state was read last. */
+  /** Returns whether the node was late or unreachable in the most recently read state. */
   public boolean isSilent(Node node) {
     ClusterState state = latest;
     return state != null

@@ -11,15 +11,17 @@ import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 
 /**
- * The state of the whole store at one moment, as {@code GET /cluster} returns it: each node's own
- * answer, and what follows from all answers together. No node speaks for another one.
+ * A snapshot of the state of the whole store, as {@code GET /cluster} returns it. It contains the
+ * status that each node has reported about itself, and the conclusions drawn from all statuses
+ * together, such as the health and the leaders. The observer asks each node directly.
  *
  * @param observer the node or program that asked the nodes
  * @param timeMs the wall clock of the observer, in milliseconds since 1970
- * @param groups the order replicas and the catalog replicas
- * @param checkouts the new checkouts and confirms that have succeeded at the observer since its
- *     start; null unless it is a front end. They are not in its status, because older nodes refuse
- *     a status with an unknown field
+ * @param groups the state of the two Raft groups: the order replicas and the catalog replicas
+ * @param checkouts the number of checkouts that were successfully created or confirmed through the
+ *     observer since its start, or null if the observer is not a front end. These counters are not
+ *     part of the front end's status, because nodes of older releases reject a status with an
+ *     unknown field
  */
 public record ClusterState(
     String cluster,
@@ -43,21 +45,26 @@ public record ClusterState(
     /** People can buy, but at least one node is not ready. */
     @JsonProperty("degraded")
     DEGRADED,
-    /** A group has no leader that is ready. The only catalog is a group too. */
+    /**
+     * A group has no leader that is ready. A catalog with a single replica also counts as a group.
+     */
     @JsonProperty("no-quorum")
     NO_QUORUM,
-    /** No front end reaches the leaders. A front end never reports this. */
+    /**
+     * No front end is ready, so buyers cannot reach the leaders. This value never appears if the
+     * observer is itself a front end.
+     */
     @JsonProperty("no-front-end")
     NO_FRONT_END
   }
 
-  /** Whether a node answers. */
+  /** The condition of one node, as the observer sees it. */
   public enum Condition {
     @JsonProperty("ready")
     READY,
     @JsonProperty("starting")
     STARTING,
-    /** The node has been ready, and waits for a leader. */
+    /** The node was ready earlier, but is now waiting for a leader. */
     @JsonProperty("waiting")
     WAITING,
     /** The node sent no valid answer in time. Its process might run nevertheless. */
@@ -66,13 +73,14 @@ public record ClusterState(
   }
 
   /**
-   * The members of a replicated log.
+   * The leadership state of one Raft group.
    *
    * @param group "order" or "catalog"
    * @param leader the node that claims to lead in the highest term, or null if no node claims to
    *     lead
-   * @param preferred the member with the highest id, which leads while it is up to date
-   * @param agreed whether all members that answered name this leader in this term
+   * @param preferred the preferred leader. This is the member with the highest id, which takes over
+   *     leadership whenever its log is up to date
+   * @param agreed whether all members that answered report this leader and this term
    */
   public record Group(
       Role group,
@@ -83,26 +91,28 @@ public record ClusterState(
       Transfer transfer) {}
 
   /**
-   * Whether the leader would transfer leadership to the preferred member now.
+   * Whether the leader could transfer leadership to the preferred member now.
    *
-   * @param reason why it would not, or null
+   * @param reason why the transfer is not possible, or null if it is
    */
   public record Transfer(boolean possible, @Nullable String reason) {}
 
   /**
-   * One node.
+   * The state of one node.
    *
-   * @param late whether the node has not answered yet, so that all facts are from its last answer
+   * @param late whether the node has not answered the current request yet. The other fields then
+   *     come from its previous answer
    * @param error why there is no status, or null if there is one
    * @param answerMs how long the node took to answer, or how long the observer waited, in
    *     milliseconds
    * @param clockAheadMs how many milliseconds the wall clock of the node is ahead of the wall clock
    *     of the observer
-   * @param lag the number of committed log entries that the node lacks, as its leader sees it; null
-   *     if unknown. A new leader does not know it until the node answers
-   * @param lastAnswer what the node reported last, or null if it answers now or has never answered
-   *     this observer
-   * @param status what the node itself reports
+   * @param lag the number of committed Raft log entries that the node lacks according to its
+   *     leader, or null if unknown. A new leader does not know the lag until the node has responded
+   *     to it
+   * @param lastAnswer a summary of the node's last answer. Null if the node has answered the
+   *     current request, or has never answered this observer
+   * @param status the status that the node itself reports
    */
   public record Member(
       String node,
@@ -132,12 +142,15 @@ public record ClusterState(
     return new ClusterStateBuilder(config, answers, lastAnswers).build(observer, timeMs);
   }
 
-  /** The same state as a front end with these counters observes it. */
+  /** Returns a copy of this state with the checkout counters of the observing front end. */
   public ClusterState withCheckouts(NodeDetails.Purchases own) {
     return new ClusterState(cluster, observer, timeMs, verdict, health, groups, nodes, own);
   }
 
-  /** The group with this role, which must not be the front ends. */
+  /**
+   * Returns the group with this role. The role must be that of the order or catalog replicas,
+   * because front ends form no group.
+   */
   public Group group(Role role) {
     return groups.stream().filter(group -> group.group() == role).findFirst().orElseThrow();
   }

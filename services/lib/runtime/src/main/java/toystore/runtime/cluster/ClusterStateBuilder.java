@@ -44,7 +44,11 @@ final class ClusterStateBuilder {
     return answers.stream().filter(answer -> answer.node().role() == role).toList();
   }
 
-  /** The answers of a group, without the late ones from before an election. */
+  /**
+   * Returns the results of a group's members from which the leader is determined. Omits a late
+   * answer (a node's answer to an earlier request) if its term is outdated, because it dates from
+   * before an election.
+   */
   private Stream<ProbeResult> claims(Role role) {
     long newest = answersOf(role).stream().mapToLong(ClusterStateBuilder::term).max().orElse(-1);
     return answersOf(role).stream()
@@ -58,7 +62,8 @@ final class ClusterStateBuilder {
   }
 
   ClusterState build(String observer, long timeMs) {
-    // An observing front end has just reached the leaders itself, whatever its status says.
+    // If the observer is a front end, it counts as a working front end even if its own status is
+    // not ready. It has just obtained the statuses of the leaders, so it can reach them.
     boolean atFrontEnd =
         answersOf(Role.FRONTEND).stream().anyMatch(answer -> answer.node().name().equals(observer));
     List<Role> lacking = REPLICATED.stream().filter(role -> !hasReadyLeader(role)).toList();
@@ -83,8 +88,9 @@ final class ClusterStateBuilder {
   }
 
   /**
-   * A leader steps down when it loses its majority. Counting the answers instead would be wrong if
-   * only the observer cannot reach the followers.
+   * Returns whether the group has a leader that is ready. This implies a quorum, because a leader
+   * steps down when it loses its majority. Counting the members that answered would give a wrong
+   * result if the leader reaches its followers but the observer does not.
    */
   private boolean hasReadyLeader(Role role) {
     NodeStatus leader = leaders.get(role);
@@ -113,7 +119,7 @@ final class ClusterStateBuilder {
         : new Verdict(false, lacking.stream().map(this::lack).collect(joining(", and ")));
   }
 
-  /** Says why the nodes of a role do not do their part of a purchase. */
+  /** Describes why the nodes with this role cannot serve purchases. */
   private String lack(Role role) {
     List<NodeAnswer> members = answersOf(role);
     long answering = members.stream().filter(answer -> answer.status() != null).count();
@@ -194,8 +200,9 @@ final class ClusterStateBuilder {
   }
 
   /**
-   * Says what a refused connection means. A node listens on its port until its process ends. A host
-   * that refuses connections to another host can also have a firewall.
+   * Returns the error text for a node that refused the connection. A node listens on its port until
+   * its process ends. So if a node on this host has answered before, its process must have ended.
+   * On another host, a firewall could also be the cause, so the text is more cautious.
    */
   private static String refusal(Node node, boolean hasAnswered) {
     return hasAnswered && isThisHost(node)

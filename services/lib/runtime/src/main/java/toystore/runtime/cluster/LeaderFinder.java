@@ -11,9 +11,9 @@ public final class LeaderFinder {
   private LeaderFinder() {}
 
   /**
-   * The status of the leader of the group with this role, or empty if no ready node claims to be
-   * the leader. If several nodes claim to lead, the node with the highest term is the leader (Raft
-   * §5.1).
+   * Returns the status of the leader of the group with this role, or empty if no ready node claims
+   * to be the leader. If several nodes claim to lead, the node with the highest term is the leader
+   * (Raft §5.1).
    */
   public static Optional<NodeStatus> among(Stream<ProbeResult> probes, Role role) {
     return probes
@@ -32,11 +32,11 @@ public final class LeaderFinder {
   }
 
   /**
-   * The status of the node that claims to lead in the highest term, or empty if no node claims to
-   * lead. This leader may still be starting: for example, a new catalog leader waits until the
-   * leases of its predecessor have expired.
+   * Returns the status of the node that claims to lead in the highest term, or empty if no node
+   * claims to lead. This leader may not be ready yet. For example, a new catalog leader waits until
+   * the leases that its predecessor granted have expired.
    *
-   * @param probes the results of the members of one group
+   * @param probes the results of the status requests to the members of one group
    */
   public static Optional<NodeStatus> claimed(Stream<ProbeResult> probes) {
     return probes
@@ -48,7 +48,7 @@ public final class LeaderFinder {
         .max(Comparator.comparingLong(LeaderFinder::term));
   }
 
-  /** The term in the status of a node, or -1 if the status contains no term. */
+  /** Returns the term in the status of a node, or -1 if the status contains no term. */
   public static long term(NodeStatus status) {
     Long term = status.term();
     return term == null ? -1 : term;

@@ -9,7 +9,10 @@ import toystore.runtime.authority.AccessToken;
 import toystore.runtime.authority.TokenFile;
 import toystore.runtime.authority.TokenRole;
 
-/** Converts access tokens to and from their form in the order log. */
+/**
+ * Converts access tokens to and from the form in which the Raft log of the order replicas stores
+ * them.
+ */
 public final class LoggedTokens {
   private LoggedTokens() {}
 

@@ -13,11 +13,15 @@ import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
 
 /**
- * What a replica tells about the group to which it belongs. It answers without a leader, because
- * replicas of two histories never have the same one.
+ * A replica's report of the Raft group to which it belongs. Comparing these reports reveals
+ * replicas that belong to different histories of the store, for example after only some of them
+ * were restored. A replica gives this report even while it has no leader, because replicas of
+ * different histories never share a leader.
  *
- * @param members the members that the settings of the replica name, sorted
- * @param group the id of the group; until the founding is agreed, the id that the replica supports
+ * @param members the sorted names of the group's members, according to the replica's settings
+ * @param founding how the history of the replica began: as a new store or from a restore point
+ * @param group the id of the group. Until the members have agreed on an id at their first start,
+ *     this is the id that the replica votes for
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record MemberGroup(
@@ -27,7 +31,11 @@ public record MemberGroup(
     return new MemberGroup(node.name(), config.cluster(), members, founding, group);
   }
 
-  /** Returns this answer, unless another node than the one that was asked has given it. */
+  /**
+   * Returns this report after checking that it came from the node that was asked.
+   *
+   * @throws IOException if the report came from another node or from another store
+   */
   public MemberGroup requireFrom(StoreConfig config, Node asked) throws IOException {
     if (!node.equals(asked.name()) || !cluster.equals(config.cluster())) {
       throw new IOException(
@@ -36,7 +44,10 @@ public record MemberGroup(
     return this;
   }
 
-  /** The id that releases before 1.5.0 give a group. */
+  /**
+   * Returns the id that releases before 1.5.0 give a group. That id is derived from the settings
+   * instead of being random.
+   */
   public static UUID derivedId(StoreConfig config, Role role) {
     StringBuilder name =
         new StringBuilder(config.cluster())
@@ -46,7 +57,10 @@ public record MemberGroup(
     return UUID.nameUUIDFromBytes(name.toString().getBytes(UTF_8));
   }
 
-  /** Whether both replicas are in one group, or will be without an operator. */
+  /**
+   * Returns whether both replicas belong to the same group, or will end up in the same group
+   * without any action by an operator.
+   */
   public boolean fits(MemberGroup other) {
     if (founding.agreed()) {
       return other.founding.agreed() ? group.equals(other.group) : other.fits(this);

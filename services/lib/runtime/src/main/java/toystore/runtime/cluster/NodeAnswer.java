@@ -10,7 +10,8 @@ import toystore.settings.Topology.Node;
  * @param answerMs how long the request took, in milliseconds, even if it failed
  * @param clockAheadMs how many milliseconds the wall clock of the node is ahead of the wall clock
  *     of this process, or null if the node did not answer
- * @param late whether this is the answer to an earlier request, because the present one is open
+ * @param late whether this is the answer to an earlier request, used in place of the answer to the
+ *     current request, which has not arrived yet
  */
 public record NodeAnswer(
     Node node, ProbeResult result, double answerMs, @Nullable Long clockAheadMs, boolean late) {
@@ -23,7 +24,7 @@ public record NodeAnswer(
     return new NodeAnswer(node, result, answerMs, clockAheadMs, true);
   }
 
-  /** The status that the node reported, or null if the request failed. */
+  /** Returns the status that the node reported, or null if the request failed. */
   public @Nullable NodeStatus status() {
     return result instanceof ProbeResult.Answered answered ? answered.status() : null;
   }

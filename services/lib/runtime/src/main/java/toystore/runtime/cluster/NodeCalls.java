@@ -26,61 +26,80 @@ import toystore.settings.StoreConfig;
 import toystore.settings.Topology;
 
 /**
- * The calls that every node answers, those that every member of a group answers, and those of front
- * ends. {@code OrderCalls} and {@code CatalogCalls} have the calls of one group.
+ * Declares the calls that are not specific to orders or to the catalog. Some are served by every
+ * node, some by every replica, and some only by front ends. {@code OrderCalls} and {@code
+ * CatalogCalls} declare the calls that are specific to one group.
  */
 public final class NodeCalls {
-  /** Names either the node to add or the node to remove. */
+  /**
+   * A request to add or remove a member. Exactly one of the two fields holds the name of a node.
+   */
   public record MemberChange(@Nullable String add, @Nullable String remove) {}
 
   /**
-   * Asks a member to leave leadership to the others.
+   * A request that a member decline leadership for a while, so that another member leads.
    *
-   * @param declines for how many seconds, up to an hour. With 0, it accepts leadership at once
-   * @param leader if it is not null, the member goes on declining as long as this one leads
+   * @param declines how many seconds the member declines leadership, up to an hour. The value 0
+   *     makes the member accept leadership again at once
+   * @param leader the member that should lead instead, or null. If that member leads when the
+   *     seconds have passed, the receiver keeps declining until a different member leads
    */
   public record Decline(@IfAbsent(-1) long declines, @Nullable String leader) {}
 
-  /** Where a check of rows continues, as the last {@link ChecksumProgress} has said. */
+  /**
+   * The table and the block at which a checksum check continues. The caller copies both from the
+   * previous {@link ChecksumProgress}.
+   */
   public record CheckFrom(@Nullable String table, long block) {}
 
   /**
-   * Asks a front end to rehearse.
+   * A request that a front end start or end a rehearsal. A rehearsal warms up the JVMs with
+   * simulated purchases before a sale opens.
    *
-   * @param seconds 0 ends a rehearsal, and null asks for the longest one
+   * @param seconds how long to rehearse. The value 0 ends a running rehearsal, and null selects the
+   *     longest allowed duration
    */
   public record Rehearse(@Nullable Long seconds) {}
 
   public static final Call<Nothing, NodeStatus> STATUS =
       Call.get(ApiPaths.STATUS, json(NodeStatus.class));
 
-  /** The status with all fields. */
+  /** Returns the status of a node, including the fields that {@link #STATUS} omits. */
   public static final Call<Nothing, NodeStatus> FULL_STATUS =
       STATUS.at(ApiPaths.STATUS + "?view=full");
 
-  /** An old node does not know the parameter, and answers with its status instead. */
+  /**
+   * Returns the release that a node runs. A node of an old release ignores the query parameter and
+   * returns its ordinary status, so the caller has to inspect the JSON.
+   */
   public static final Call<Nothing, Encoded<ReleaseCheck.Told>> RELEASE =
       Call.get(ApiPaths.STATUS + "?release=true", encodedJson());
 
   public static final Call<Nothing, NodeSettings> SETTINGS =
       Call.get("/settings", json(NodeSettings.class), OBSERVE_PORT);
 
-  /** An order replica tells what its host knows about backups. */
+  /** Returns the backup state that is recorded on the host of an order replica. */
   public static final Call<Nothing, BackupState> BACKUPS =
       Call.get("/backups", json(BackupState.class), OBSERVE_PORT);
 
   public static final Call<Nothing, MemberGroup> GROUP =
       Call.get("/group", json(MemberGroup.class));
 
-  /** A member tells the highest feature level that it knows. */
+  /**
+   * Returns the highest feature level that a replica supports. A feature level is a version of the
+   * rules by which replicas apply the Raft log.
+   */
   public static final Call<Nothing, Integer> KNOWN_LEVEL =
       Call.get("/knows-checkouts", json(Integer.class)).onlyFor(ORDER);
 
-  /** A member tells the added and removed nodes that it knows. */
+  /** Returns a replica's record of the nodes that were added to or removed from the store. */
   public static final Call<Nothing, NodeChanges> NODE_CHANGES =
       Call.get("/nodes", json(NodeChanges::parse));
 
-  /** A member answers when these changes are durable on its host, with all that it knows. */
+  /**
+   * Sends a list of added and removed nodes to a replica. The replica stores the changes durably on
+   * its host, and then returns all changes that it has recorded.
+   */
   public static final Call<NodeChanges, NodeChanges> LEARN_NODE_CHANGES =
       Call.post("/nodes", json(NodeChanges::parse), json(NodeChanges::parse));
 
@@ -88,21 +107,25 @@ public final class NodeCalls {
       Call.get("/members", json(GroupMembers.class));
 
   /**
-   * The leader adds or removes one member, and answers when the change is committed. Any other
-   * member refuses with status 409. The settings must name a new member already.
+   * Asks the leader to add or remove one member. The leader answers when the change is committed.
+   * Any other member refuses with status 409. A node can only be added if the settings already list
+   * it.
    */
   public static final Call<MemberChange, GroupMembers> CHANGE_MEMBERS =
       Call.post("/members", MemberChange.class, json(GroupMembers.class));
 
-  /** The answer is an empty list. */
+  /** Makes a member decline leadership, or accept it again. The answer is always an empty list. */
   public static final Call<Decline, String[]> DECLINE_LEADERSHIP =
       Call.post("/leadership", Decline.class, json(String[].class));
 
-  /** A member checks some rows against their checksums. Nodes of release 2.0.0 lack this call. */
+  /**
+   * Asks a replica to verify the next rows of its database against their checksums. Nodes of
+   * release 2.0.0 do not support this call.
+   */
   public static final Call<CheckFrom, ChecksumProgress> CHECK_ROWS =
       Call.get("/checksums", CheckFrom.class, json(ChecksumProgress.class));
 
-  /** A front end removes products from its cache. */
+  /** Tells a front end to remove products from its cache. */
   public static final Call<CacheLeaseMessages.Invalidation, CacheLeaseMessages.InvalidationAck>
       INVALIDATE =
           Call.message(
@@ -126,7 +149,10 @@ public final class NodeCalls {
 
   private NodeCalls() {}
 
-  /** The URL of the listener at which a node answers a call. */
+  /**
+   * Returns the base URL at which the node serves the call. This is the node's main port, or its
+   * observe port (the port for health checks and metrics).
+   */
   public static String url(StoreConfig config, Topology.Node node, Call<?, ?> call) {
     return call.has(OBSERVE_PORT) ? config.observeUrl(node) : config.url(node);
   }

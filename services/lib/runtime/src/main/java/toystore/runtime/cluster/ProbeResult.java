@@ -12,7 +12,8 @@ public sealed interface ProbeResult {
   /**
    * The node did not send a valid answer in time, but its process might be running.
    *
-   * @param untrusted whether the cause is the certificate of either side
+   * @param untrusted whether the request failed because one side rejected the other side's
+   *     certificate
    */
   record Silent(String why, boolean untrusted) implements ProbeResult {
     public Silent(String why) {

@@ -20,15 +20,15 @@ import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
 
 /**
- * Finds running nodes with which this release cannot work: those that are older than the release
- * before. A node that does not answer counts as stopped, so a store still starts after the loss of
- * a host.
+ * Finds running nodes that are too old to work with this release, which means older than {@link
+ * #RELEASE_BEFORE}. A node that does not answer is treated as stopped, so that a store can still
+ * start after it has lost a host.
  */
 public record ReleaseCheck(StoreConfig config, NodeCaller caller) {
   public static final String RELEASE = "2.1.0";
   public static final String RELEASE_BEFORE = "2.0.0";
 
-  /** The two ways to upgrade a store that the check refuses. */
+  /** The advice that is shown when the check finds nodes that are too old. */
   public static final String STEPS =
       "Upgrade all hosts to release "
           + RELEASE_BEFORE
@@ -38,9 +38,9 @@ public record ReleaseCheck(StoreConfig config, NodeCaller caller) {
   public record Told(String node, String cluster, String release) {}
 
   /**
-   * Asks these nodes at the same time.
+   * Asks the given nodes for their releases in parallel.
    *
-   * @return which of them are too old and why that matters, or null if none is
+   * @return an error message that lists the nodes that are too old, or null if no node is too old
    */
   public @Nullable String obstacle(List<Node> nodes, Duration limit) throws InterruptedException {
     Duration timeout = caller.patience().stretch(limit);
@@ -74,7 +74,9 @@ public record ReleaseCheck(StoreConfig config, NodeCaller caller) {
         return Arrays.compare(numbers(status.path("release").asString("")), numbers(RELEASE_BEFORE))
             < 0;
       }
-      // Nodes up to release 1.3.0 tell no release, nor does a replica that has no group yet.
+      // The answer contains no release. So the node either runs release 1.3.0 or older, or is a
+      // replica that is still starting and has not joined its group. Only the first case is too
+      // old.
       boolean waitsForGroup =
           node.role() != Role.FRONTEND
               && status.path("state").asString("").equals("starting")

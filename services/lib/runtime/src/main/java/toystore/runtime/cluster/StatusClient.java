@@ -46,8 +46,8 @@ public final class StatusClient {
   private final StatusCall call;
 
   /**
-   * Creates a client that opens a plain connection for each request. This is fast in a process that
-   * has just started, because it takes long to create an HTTP client.
+   * Creates a client that opens a new connection for each request. In a process that has just
+   * started, this is faster than creating a full HTTP client.
    */
   public StatusClient(StoreConfig config) {
     this(config, (node, limit) -> overNewConnection(config.url(node), STATUS, limit));
@@ -59,7 +59,10 @@ public final class StatusClient {
     this.call = call;
   }
 
-  /** Creates a client whose requests reuse connections, which spares the nodes handshakes. */
+  /**
+   * Creates a client whose requests reuse the connections of {@code caller}, which saves the nodes
+   * a TLS handshake for each request.
+   */
   public static StatusClient over(StoreConfig config, NodeCaller caller) {
     return new StatusClient(
         config,
@@ -87,7 +90,7 @@ public final class StatusClient {
     long begunNanos = System.nanoTime();
     ProbeResult result = probe(node, limit);
     long tookNanos = System.nanoTime() - begunNanos;
-    // The node read its clock about halfway through the request.
+    // Assume that the node read its clock halfway through the request.
     Long clockAheadMs =
         result instanceof ProbeResult.Answered answer
             ? Long.valueOf(answer.status().clockMs() - begunMs - tookNanos / 2_000_000)
@@ -125,27 +128,41 @@ public final class StatusClient {
     }
   }
 
-  /** The status of whichever node listens at the address of this one, also of another store. */
+  /**
+   * Returns the status of whichever node listens at the given node's address, even if that is a
+   * different node or belongs to another store. Returns empty if the request fails.
+   */
   public Optional<NodeStatus> anyStatus(Node node, Duration limit) {
     return get(node, NodeCalls.STATUS.with(NOTHING), limit);
   }
 
-  /** Requests the settings of a node. Empty if it does not answer, or lacks the path. */
+  /**
+   * Requests the settings of a node. Returns empty if the node does not answer, or does not support
+   * the call.
+   */
   public Optional<NodeSettings> settings(Node node, Duration limit) {
     return get(node, NodeCalls.SETTINGS.with(NOTHING), limit);
   }
 
-  /** Requests the rehearsal of a front end. Empty in the same cases as {@link #settings}. */
+  /**
+   * Requests the state of a front end's rehearsal (its warm-up before a sale). Returns empty in the
+   * same cases as {@link #settings}.
+   */
   public Optional<RehearsalState> rehearsal(Node node, Duration limit) {
     return get(node, NodeCalls.REHEARSAL.with(NOTHING), limit);
   }
 
-  /** Asks an order replica about backups. Empty in the same cases as {@link #settings}. */
+  /**
+   * Requests the backup state that is recorded on the host of an order replica. Returns empty in
+   * the same cases as {@link #settings}.
+   */
   public Optional<BackupState> backups(Node node, Duration limit) {
     return get(node, NodeCalls.BACKUPS.with(NOTHING), limit);
   }
 
-  /** Asks a replica for its group. Empty if it does not answer. */
+  /**
+   * Asks a replica which Raft group it belongs to. Returns empty if the replica does not answer.
+   */
   public Optional<MemberGroup> group(Node node, Duration limit) {
     try {
       return Optional.of(
@@ -155,7 +172,10 @@ public final class StatusClient {
     }
   }
 
-  /** Asks an order replica for its hashes. Empty in the same cases as {@link #settings}. */
+  /**
+   * Requests the hashes of an order replica's data, by which replicas are compared. Returns empty
+   * in the same cases as {@link #settings}.
+   */
   public Optional<ReplicaHashes> hashes(Node node, Duration limit) {
     return get(node, OrderCalls.HASHES.with(OrderCalls.HashPosition.NOW), limit);
   }

@@ -13,10 +13,12 @@ import java.util.function.LongSupplier;
 import toystore.db.log.threads.PeriodicTask;
 
 /**
- * Keeps a heap small although its maximum is large. With the JVM profile {@code small}, the maximum
- * heap of a catalog has room for the largest number of products, that of an order replica for
- * Apache Ratis, and that of a front end for thousands of connections. The serial garbage collector
- * would let every such heap grow to its maximum before it looks for garbage in the old generation.
+ * Keeps the heap small, although its maximum size is large, by triggering full garbage collections.
+ *
+ * <p>Even with the JVM profile {@code small}, the maximum heap is sized for the worst case: the
+ * largest number of products in a catalog, Apache Ratis in an order replica, and thousands of
+ * connections in a front end. Left alone, the serial garbage collector would let the heap grow to
+ * that maximum before it collects the old generation.
  */
 public final class HeapGrowthLimit implements AutoCloseable {
   /** Below this number of bytes in the old generation, this class starts no collection. */
@@ -24,13 +26,19 @@ public final class HeapGrowthLimit implements AutoCloseable {
 
   private static final long INTERVAL_MS = 1_000;
 
-  /** Only the serial garbage collector has this pool. Finding it costs more than a whole check. */
+  /**
+   * The memory pool of the old generation, or empty if the JVM does not use the serial garbage
+   * collector. The pool is cached because finding it costs more than a whole check of the heap.
+   */
   private static final Optional<MemoryPoolMXBean> OLD_GENERATION =
       ManagementFactory.getMemoryPoolMXBeans().stream()
           .filter(pool -> pool.getName().equals("Tenured Gen"))
           .findFirst();
 
-  /** A process counts as busy for this number of checks after the JVM has collected garbage. */
+  /**
+   * The number of checks for which the process is considered busy after the JVM has collected
+   * garbage. The heap of a busy process may grow twice as large.
+   */
   static final int BUSY_CHECKS = 5;
 
   private final LongSupplier used;
@@ -44,11 +52,12 @@ public final class HeapGrowthLimit implements AutoCloseable {
   private int busyChecks;
 
   /**
-   * Creates a limit that only {@link #enforce} checks.
+   * Creates an instance that runs no periodic checks. The caller invokes {@link #enforce} itself.
    *
-   * @param used returns the number of bytes in the old generation
-   * @param collections returns a number that grows while the process should not be stopped
-   * @param collect removes all garbage from the heap
+   * @param used returns the number of bytes in use in the old generation
+   * @param collections returns the number of garbage collections so far. While this number grows,
+   *     the process is considered busy
+   * @param collect runs a full garbage collection
    */
   HeapGrowthLimit(LongSupplier used, LongSupplier collections, Runnable collect) {
     this.collections = collections;
@@ -57,24 +66,29 @@ public final class HeapGrowthLimit implements AutoCloseable {
   }
 
   /**
-   * Checks the heap of this process every second until the result is closed. With another garbage
-   * collector than the serial one, the check does nothing.
+   * Checks the heap of this process every second until the returned object is closed. The check
+   * does nothing unless the JVM uses the serial garbage collector.
    *
-   * <p>The heap may grow twice as large while the process is busy. A full collection stops all
-   * requests, and on saturated cores for as long as an election timeout.
+   * <p>The heap may grow twice as large while the process is busy. The reason is that a full
+   * collection pauses all requests. On saturated cores, the pause can last as long as a Raft
+   * election timeout.
    *
-   * @param rush is asked before each check, which is omitted if the answer is true
+   * @param rush returns whether the process is handling a sudden peak of sales. It is called before
+   *     each check, and the check is skipped if it returns true
    */
   public static HeapGrowthLimit startExceptIn(BooleanSupplier rush) {
     return start(collections(), rush);
   }
 
-  /** Like {@link #startExceptIn}, for a process without a rush. */
+  /** Starts the checks like {@link #startExceptIn}, but never skips a check. */
   public static HeapGrowthLimit startForReplica() {
     return startExceptIn(() -> false);
   }
 
-  /** For a process that a full collection may stop at any time. */
+  /**
+   * Starts the checks for a process that can tolerate the pause of a full collection at any time.
+   * Such a process is never considered busy.
+   */
   public static HeapGrowthLimit startForClient() {
     return start(() -> 0, () -> false);
   }
@@ -99,25 +113,33 @@ public final class HeapGrowthLimit implements AutoCloseable {
     return limit;
   }
 
-  /** Whether this process has the serial garbage collector. */
+  /** Returns whether this process uses the serial garbage collector. */
   public static boolean hasSerialCollector() {
     return OLD_GENERATION.isPresent();
   }
 
-  /** Runs a task on the thread of the checks. */
+  /** Runs a task on the thread that runs the periodic checks. */
   public void execute(Runnable task) {
     timer.execute(() -> checks.run(task::run));
   }
 
-  /** The number of bytes in the old generation of the serial garbage collector, or 0. */
+  /**
+   * Returns the number of bytes in use in the old generation, or 0 if the JVM does not use the
+   * serial garbage collector.
+   */
   static long oldGenerationBytes() {
     return OLD_GENERATION.map(pool -> pool.getUsage().getUsed()).orElse(0L);
   }
 
-  /** Collects garbage if the old generation contains twice as much as after the last collection. */
+  /**
+   * Runs a full collection if the old generation has grown to more than twice its size after the
+   * last collection, and beyond {@link #SMALL}. This threshold is doubled while the process is
+   * busy.
+   */
   void enforce() {
     long now = used.getAsLong();
-    // A smaller number shows that the JVM has collected garbage by itself.
+    // If the usage has dropped, the JVM has collected garbage by itself. Use the lower value as the
+    // new baseline.
     usedAfterCollection = Math.min(usedAfterCollection, now);
     long collected = collections.getAsLong();
     busyChecks = collected != seenCollections ? BUSY_CHECKS : Math.max(0, busyChecks - 1);

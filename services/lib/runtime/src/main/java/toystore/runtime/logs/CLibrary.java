@@ -9,9 +9,12 @@ import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Path;
 
-/** The functions of the C library for the output of this process. Java has no others. */
+/**
+ * Calls the C library functions that redirect and inspect the standard output of this process. Java
+ * has no API for these operations.
+ */
 public final class CLibrary {
-  /** The flags O_WRONLY and O_APPEND. */
+  /** The flags {@code O_WRONLY | O_APPEND}, whose value differs between Linux and macOS. */
   private static final int APPEND = System.getProperty("os.name").equals("Linux") ? 0x401 : 0x9;
 
   private static final MethodHandle OPEN =
@@ -62,10 +65,14 @@ public final class CLibrary {
     }
   }
 
-  /** Whether the reader of the standard output has gone. A write would tell it too. */
+  /**
+   * Returns whether the process that reads the standard output has closed its end of the pipe. A
+   * failed write would reveal this too, but this method detects it without writing.
+   */
   public static boolean hasOutputLostReader() throws IOException {
     try (Arena arena = Arena.ofConfined()) {
-      // A struct pollfd has the descriptor, the wanted events, and the events that have happened.
+      // The layout of struct pollfd is: int fd (1 is the standard output), short events at offset
+      // 4, and short revents at offset 6.
       MemorySegment output = arena.allocateFrom(ValueLayout.JAVA_INT, 1, 0);
       output.set(ValueLayout.JAVA_SHORT, 4, POLLOUT);
       return (int) POLL.invokeExact(output, 1L, 0) > 0

@@ -5,7 +5,10 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** How logs and commands show a moment, for example {@code 2026-12-24 10:00:00.000+01:00}. */
+/**
+ * Formats timestamps for log files and for the output of commands, for example {@code 2026-12-24
+ * 10:00:00.000+01:00}.
+ */
 public final class LogTime {
   private static final DateTimeFormatter FORM =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSSxxx", Locale.ROOT);
@@ -16,7 +19,7 @@ public final class LogTime {
     return FORM.format(time.atZone(zone));
   }
 
-  /** The time in the zone of this process. */
+  /** Formats the time in the default time zone of this process. */
   public static String text(Instant time) {
     return text(time, ZoneId.systemDefault());
   }

@@ -11,9 +11,9 @@ import toystore.db.log.threads.PeriodicTask;
 import toystore.settings.LogFileSettings;
 
 /**
- * Continues the output of this process in a new file when the log file is full. The process
- * redirects its own standard output and standard error. So no line is lost, and no other process
- * has to run. The output of the JVM itself, such as a thread dump, also goes to the new file.
+ * Rotates the log file of this process when it is full. The process redirects its own standard
+ * output and standard error to the new file. So no line is lost, and no separate process is needed.
+ * The output of the JVM itself, such as a thread dump, also goes to the new file.
  */
 public final class OutputRotation {
   /** The environment variable with the path of the file that receives the output of a process. */
@@ -25,7 +25,10 @@ public final class OutputRotation {
   private final RotatedLog log;
   private final LogFileSettings settings;
 
-  /** Identifies the file to which this process writes, whatever its name is now. */
+  /**
+   * The file key (inode) of the file to which this process writes. It stays the same when the file
+   * is renamed.
+   */
   private @Nullable Object written;
 
   private OutputRotation(Path file, LogFileSettings settings) {
@@ -36,8 +39,8 @@ public final class OutputRotation {
   }
 
   /**
-   * Checks the size of the log file every second, until the process ends. Does nothing if toyctl
-   * has not started this process, because the output then belongs to another program.
+   * Checks the size of the log file every second, until the process ends. Does nothing if this
+   * process was not started by toyctl, because the program that started it then manages its output.
    */
   public static void start(LogFileSettings settings) {
     start(settings, INTERVAL);
@@ -55,15 +58,17 @@ public final class OutputRotation {
     if (!Files.exists(file) || log.isFull(settings)) {
       continueIn(log.createNext());
     } else if (!Objects.equals(identity(file), written)) {
-      // logrotate has moved the file, and has created another one.
+      // An external tool such as logrotate has renamed the log file and created a new one under the
+      // old name.
       continueIn(file);
     }
   }
 
   /**
-   * Everything that can fail for lack of space or file descriptors comes before the files get their
-   * new names. Until the output is redirected, the process writes to the old file, whatever its
-   * name.
+   * Redirects the output to the file {@code next}, and makes that file the current log file. All
+   * steps that can fail for lack of disk space or file descriptors run before any file is renamed.
+   * Between the renaming and the redirection, the process still writes to the old file under its
+   * new name.
    */
   private void continueIn(Path next) throws IOException {
     Object opened = identity(next);

@@ -8,19 +8,29 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * Finds repeated warnings in a log. Apache Ratis warns of each message that a silent member does
- * not answer. Thread-safe.
+ * Detects repeated warnings in a node's log output, so that they can be suppressed. For example,
+ * Apache Ratis logs a warning for each message that an unreachable member does not answer.
+ * Thread-safe.
  */
 public final class RepeatedWarnings {
-  /** A counter, index, id or time, but not the number in a name such as order-3. */
+  /**
+   * Matches a number that varies between repetitions of a warning, such as a counter, index, id or
+   * time. Does not match the number in a node name such as order-3.
+   */
   private static final Pattern NUMBER = Pattern.compile("0x\\p{XDigit}+|(?<![a-z]-)\\d+");
 
-  /** A usual name of a replica, or any name beside the arrow with which Ratis joins two members. */
+  /**
+   * Matches the name of a node: either a default replica name such as order-3, or any name next to
+   * the arrow in {@code a->b}, which is how Ratis writes the sender and the receiver of a message.
+   */
   private static final Pattern NODE =
       Pattern.compile(
           "\\b(order|catalog)(-\\d+)?\\b|(?<=->)[a-z][a-z0-9-]{0,30}(?<!-)|\\b[a-z][a-z0-9-]{0,30}(?=->)");
 
-  /** The beginning of a warning says who failed at what. Details follow. */
+  /**
+   * The number of leading characters by which warnings are compared. The beginning of a warning
+   * says which operation failed, and the rest contains only details.
+   */
   private static final int COMPARED = 100;
 
   private static final int MAX_KINDS = 256;
@@ -37,24 +47,31 @@ public final class RepeatedWarnings {
   }
 
   /**
-   * Lets each kind of a library's warnings pass once in each interval, and all of the store's own.
+   * Returns a filter that lets each kind of warning from a library pass at most once per interval.
+   * Two warnings are of the same kind if they have the same logger, mention the same nodes, and
+   * begin with the same text apart from numbers. Warnings from the store's own code always pass.
    */
   public static RepeatedWarnings onceIn(Duration interval) {
     return new RepeatedWarnings(interval, false);
   }
 
   /**
-   * Lets the first warning of a series pass. A series comes from one logger of a library and names
-   * the same nodes, or repeats one text of the store, until there is such a pause.
+   * Returns a filter that lets only the first warning of a series pass. A series ends when none of
+   * its warnings has occurred for the duration {@code pause}.
+   *
+   * <p>Warnings from a library belong to one series if they have the same logger and mention the
+   * same nodes. Warnings from the store's own code belong to one series if they have the same
+   * logger and the same text.
    */
   public static RepeatedWarnings againAfter(Duration pause) {
     return new RepeatedWarnings(pause, true);
   }
 
   /**
-   * Decides about an entry of a log.
+   * Decides whether a logged message passes the filter. Only warnings are ever suppressed.
    *
-   * @return empty if it is a repetition, or else how many of its kind were left out before it
+   * @return empty if the message is a repetition and should be suppressed. Otherwise the number of
+   *     warnings of the same kind that were suppressed since the last one that passed
    */
   public OptionalLong pass(String level, String logger, String text, Instant time) {
     boolean isOwn = logger.startsWith("toystore.");
@@ -72,7 +89,7 @@ public final class RepeatedWarnings {
 
   private synchronized OptionalLong pass(String kind, Instant time) {
     Seen seen = kinds.get(kind);
-    // The clock may have been set back.
+    // Compare the absolute difference, because the clock may have been set back.
     if (seen != null && Duration.between(seen.since(), time).abs().compareTo(interval) < 0) {
       kinds.putLast(kind, new Seen(needsPause ? time : seen.since(), seen.repetitions() + 1));
       return OptionalLong.empty();

@@ -18,19 +18,23 @@ import java.util.stream.Stream;
 import toystore.settings.LogFileSettings;
 
 /**
- * The output of a process, in several files. The newest output is in the file {@code NODE.log}.
- * Older output is in files such as {@code NODE.log.6553600}. The number is the <em>offset</em> of
- * the first byte of the file, counted from the beginning of the whole output. So an offset remains
- * valid when the process continues its log in a new file.
+ * The output of a process, spread over several rotated files. The newest output is in the file
+ * {@code NODE.log}. Older output is in files such as {@code NODE.log.6553600}. The number is the
+ * <em>offset</em> of the first byte of the file, counted from the beginning of the whole output. So
+ * an offset remains valid when the process continues its output in a new file.
  */
 public record RotatedLog(Path newest) {
-  /** No full file is as short as the numbers that logrotate appends, as in {@code NODE.log.1}. */
+  /**
+   * Matches the offset suffix of an older file: 0, or at least four digits. A full file is large
+   * enough that every other offset has that many digits. So the pattern does not match the small
+   * numbers that logrotate appends, as in {@code NODE.log.1}.
+   */
   private static final Pattern NUMBER = Pattern.compile("\\.(0|\\d{4,18})");
 
-  /** A file with a part of the output. */
+  /** One log file, and the range of offsets {@code [start, end)} that it contains. */
   private record Part(Path file, long start, long end) {}
 
-  /** The older files, oldest first. */
+  /** Returns all files except the newest one, oldest first. */
   private List<Path> older() throws IOException {
     Path directory = newest.toAbsolutePath().getParent();
     if (directory == null || !Files.isDirectory(directory)) {
@@ -44,7 +48,10 @@ public record RotatedLog(Path newest) {
     }
   }
 
-  /** The offset in the name of an older file, or -1 if another log or program made the file. */
+  /**
+   * Returns the offset in the name of an older file, or -1 if the file is not an older file of this
+   * log.
+   */
   private long start(Path file) {
     String name = String.valueOf(file.getFileName());
     String prefix = String.valueOf(newest.getFileName());
@@ -61,12 +68,12 @@ public record RotatedLog(Path newest) {
     }
   }
 
-  /** All files with their offsets, oldest first. The last one is the newest file. */
+  /** Returns all files with their offsets, from the oldest to the newest. */
   private List<Part> parts() throws IOException {
     while (true) {
       List<Path> before = older();
-      // The newest file is measured first. If it already has content, then the process no longer
-      // writes to the older files, so their sizes are final.
+      // Measure the newest file first. If it already has content, the process has stopped writing
+      // to the older files, so their sizes are final.
       long newestSize = size(newest);
       List<Part> parts = new ArrayList<>();
       long end = 0;
@@ -81,17 +88,17 @@ public record RotatedLog(Path newest) {
     }
   }
 
-  /** The offset of the oldest byte that still exists. */
+  /** Returns the offset of the oldest byte that still exists. */
   public long start() throws IOException {
     return parts().getFirst().start();
   }
 
-  /** The offset at which the newest file begins. */
+  /** Returns the offset at which the newest file begins. */
   public long newestStart() throws IOException {
     return parts().getLast().start();
   }
 
-  /** The offset after the newest byte. */
+  /** Returns the offset after the newest byte. */
   public long end() throws IOException {
     return parts().getLast().end();
   }
@@ -115,7 +122,8 @@ public record RotatedLog(Path newest) {
           throw e;
         }
       }
-      // The process has continued its log in a new file, so this method may have read a wrong file.
+      // The files were rotated during the read, so the bytes may have come from the wrong file.
+      // Retry.
     }
   }
 
@@ -135,17 +143,17 @@ public record RotatedLog(Path newest) {
     return new Section(start, bytes.toByteArray());
   }
 
-  /** A piece of the output, which begins at this offset. */
+  /** A chunk of the output, and the offset at which it begins. */
   public record Section(long start, byte[] bytes) {}
 
-  /** Whether the newest file has reached its full size. */
+  /** Returns whether the newest file has reached the size at which it is rotated. */
   boolean isFull(LogFileSettings settings) throws IOException {
     return size(newest) >= settings.fileBytes();
   }
 
   /**
-   * Gives the newest file the name of an older file if it is full. No process may be writing to the
-   * log.
+   * Rotates the newest file by renaming it, if it is full. Call this only while no process is
+   * writing to the file.
    */
   public void rotateBeforeStart(LogFileSettings settings) throws IOException {
     if (isFull(settings)) {
@@ -169,7 +177,7 @@ public record RotatedLog(Path newest) {
     }
   }
 
-  /** The file with the older output that begins at this offset. */
+  /** Returns the path of the older file that begins at this offset. */
   private Path older(long start) {
     return newest.resolveSibling(newest.getFileName() + "." + start);
   }
@@ -178,13 +186,16 @@ public record RotatedLog(Path newest) {
     return newest.resolveSibling(newest.getFileName() + ".next");
   }
 
-  /** Creates an empty file for {@link #replaceNewest}. */
+  /** Creates the empty file that {@link #replaceNewest} turns into the newest file. */
   Path createNext() throws IOException {
     Files.deleteIfExists(next());
     return Files.createFile(next());
   }
 
-  /** Puts the empty file in the place of the newest file, which becomes an older file. */
+  /**
+   * Renames the newest file to an older file, and replaces it with the file from {@link
+   * #createNext}.
+   */
   void replaceNewest() throws IOException {
     rename();
     Files.move(next(), newest, StandardCopyOption.ATOMIC_MOVE);
@@ -196,7 +207,10 @@ public record RotatedLog(Path newest) {
     }
   }
 
-  /** Deletes the oldest files, so that the files have room for another full one. */
+  /**
+   * Deletes the oldest files, so that the total size stays within the limit even when the newest
+   * file has become full.
+   */
   void deleteOldest(LogFileSettings settings) throws IOException {
     List<Part> parts = parts();
     long kept = settings.maxBytes() - settings.fileBytes();

@@ -16,23 +16,35 @@ import toystore.internal.codec.Json;
 import toystore.protocol.api.Added;
 
 /**
- * What one host knows about the store's backups. toyctl notes it in the data directory, so that
- * nobody has to ask the disk of the backups, which may hang. Each job has its own file, because
- * both can run at once.
+ * The state of the store's backups, as it is recorded on one host. toyctl records it in small files
+ * in the data directory, so that reading the state never touches the backup disk, which may hang.
+ * Creating and checking a backup each have their own file, because both commands can run at the
+ * same time.
+ *
+ * @param create the outcome of {@code toyctl backup create}
+ * @param check the outcome of {@code toyctl backup check}
+ * @param followers the progress of the continuous backup, with one element for each target
+ * @param loss the warning that a backup contains sales that the store lacks, or null
  */
 public record BackupState(
     Job create, Job check, List<CopyNote> followers, @Added @Nullable LossNote loss) {
-  /** A daily job with two hours to spare. The alert {@code BackupTooOld} has the same limit. */
+  /**
+   * The age beyond which a backup is too old: the interval of a daily job, plus two hours of slack.
+   * The alert {@code BackupTooOld} uses the same limit.
+   */
   public static final Duration MAX_AGE = Duration.ofHours(26);
 
   /**
-   * The runs of one command. Times are milliseconds since 1970.
+   * The recorded outcome of the runs of one command: {@code backup create} or {@code backup check}.
+   * Times are milliseconds since 1970.
    *
-   * @param backup the path of the backup of the last success
+   * @param backup the path of the backup that the last successful run has created or checked
    * @param goodMs when that backup was made
-   * @param awaitedMs since when a success is awaited, or null if the last run has succeeded
-   * @param failure why the last run has failed
-   * @param otherDisks the directories that were not on the store's disk when they were last used
+   * @param awaitedMs when the first run after the last success began, or when backups were set up.
+   *     Null if the last run has succeeded
+   * @param failure why the last run has failed, or null
+   * @param otherDisks the backup directories that were on another disk than the store when they
+   *     were last used. This list lets toyctl notice that such a disk is not mounted
    */
   public record Job(
       @Nullable String backup,
@@ -42,12 +54,18 @@ public record BackupState(
       List<String> otherDisks) {
     private static final Job NONE = new Job(null, null, null, null, List.of());
 
-    /** The directory or the bucket of the last good backup, or null. */
+    /**
+     * Returns the target (the directory or bucket) that contains the last good backup, or null if
+     * there is no such backup.
+     */
     public @Nullable String place() {
       return backup == null ? null : backup.substring(0, Math.max(1, backup.lastIndexOf('/')));
     }
 
-    /** A file that is missing or damaged tells of no backup, which raises the alert. */
+    /**
+     * Reads the record of a command. A missing or damaged file is treated as if the command had
+     * never succeeded, so that the alert about old backups fires.
+     */
     public static Job read(Path file) {
       try {
         return Json.fromJson(BoundedInput.NOTE.bytes(file), Job.class);
@@ -73,7 +91,10 @@ public record BackupState(
         LossNote.read(data));
   }
 
-  /** For each copy, the note of the host that is least behind. */
+  /**
+   * Returns one progress note for each target of the continuous backup. If several hosts write to
+   * the same target, returns the note that shows the smallest lag.
+   */
   public static List<CopyNote> copies(List<BackupState> hosts, long nowMs) {
     Map<String, CopyNote> best = new TreeMap<>();
     hosts.stream()
@@ -83,7 +104,10 @@ public record BackupState(
     return List.copyOf(best.values());
   }
 
-  /** The newest moment that this host knows to be saved, or null. */
+  /**
+   * Returns the time of the newest restore point that is recorded on this host, whether from a full
+   * backup or from the continuous backup. Returns null if none is recorded.
+   */
   public @Nullable Long savedMs(long nowMs) {
     return Stream.concat(Stream.of(create.goodMs()), followers.stream().map(CopyNote::currentMs))
         .filter(Objects::nonNull)
@@ -92,8 +116,9 @@ public record BackupState(
   }
 
   /**
-   * The seconds since the newest saved moment, or else since backups were set up, or else infinity.
-   * A date in the future counts like one in the past, so that a wrong clock silences nothing.
+   * Returns the age of the newest restore point in seconds. If there is no restore point, returns
+   * the seconds since backups were set up, or infinity if they never were. A time in the future is
+   * treated like a time equally far in the past, so that a wrong clock cannot suppress an alert.
    */
   public double ageSeconds(long nowMs) {
     Long saved = savedMs(nowMs);
@@ -101,7 +126,11 @@ public record BackupState(
     return since == null ? Double.POSITIVE_INFINITY : Math.abs(nowMs - since) / 1e3;
   }
 
-  /** Why the last check counts as failed, or null. A check that hangs cannot report that itself. */
+  /**
+   * Returns why the last {@code backup check} has failed, or null if it has not failed. A check
+   * that hangs cannot record a failure. So a check that has not finished after {@link #MAX_AGE} is
+   * also reported as failed.
+   */
   public @Nullable String checkFailure(long nowMs) {
     Long begun = check.awaitedMs();
     return check.failure() == null && begun != null && Math.abs(nowMs - begun) > MAX_AGE.toMillis()

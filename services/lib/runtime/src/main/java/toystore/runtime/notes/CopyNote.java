@@ -15,20 +15,29 @@ import toystore.db.log.files.BoundedInput;
 import toystore.internal.codec.Json;
 
 /**
- * What {@code backup follow} has last noted in the data directory about one copy.
+ * The progress of the continuous backup ({@code toyctl backup follow}) to one target. That process
+ * works in rounds, each of which copies the store's new data to the target. It saves this note in
+ * the data directory.
  *
- * @param place the directory or the bucket
- * @param everyMs the time between two rounds
- * @param currentMs the copy has everything from before this time; null before the first round
- * @param orders the number of orders in the copy
+ * @param place the target: the directory or bucket that receives the backup
+ * @param everyMs the interval between two rounds, in milliseconds
+ * @param currentMs the time up to which the backup is complete, in milliseconds since 1970, or null
+ *     before the first round
+ * @param orders the number of orders in the backup
  * @param failure why the last round has failed, or null
  */
 public record CopyNote(
     String place, long everyMs, @Nullable Long currentMs, long orders, @Nullable String failure) {
-  /** By so much a copy may be later than its next round. The alert {@code BackupBehind} agrees. */
+  /**
+   * How much the lag of the backup may exceed the interval between rounds before the backup is
+   * overdue. The alert {@code BackupBehind} uses the same value.
+   */
   private static final long GRACE_MS = 60_000;
 
-  /** Each place has a file of its own, so that one copy does not hide the failure of another. */
+  /**
+   * Returns the name of the note's file. Each target has its own file, so that a success at one
+   * target cannot overwrite a failure at another.
+   */
   public String fileName() {
     return "following-"
         + UUID.nameUUIDFromBytes(place.getBytes(UTF_8)).toString().substring(0, 8)
@@ -52,14 +61,18 @@ public record CopyNote(
       try {
         notes.add(Json.fromJson(BoundedInput.NOTE.bytes(file), CopyNote.class));
       } catch (IOException _) {
-        // A power loss can empty a note. Its copy must not be forgotten.
+        // A power loss can leave the file empty. Report it as a failure instead of skipping it, so
+        // that its target is still monitored.
         notes.add(new CopyNote("an unknown place", 1_000, null, 0, file + " cannot be read"));
       }
     }
     return notes;
   }
 
-  /** How far the copy is behind. A time in the future counts like one in the past. */
+  /**
+   * Returns how many seconds the backup lags behind, or infinity before the first round. A time in
+   * the future is treated like a time equally far in the past.
+   */
   public double behindSeconds(long nowMs) {
     return currentMs == null ? Double.POSITIVE_INFINITY : Math.abs(nowMs - currentMs) / 1e3;
   }
@@ -68,7 +81,10 @@ public record CopyNote(
     return behindSeconds(nowMs) * 1e3 > everyMs + GRACE_MS;
   }
 
-  /** Why the copy is behind, or what helps. */
+  /**
+   * Returns a text for the operator of an overdue backup: the recorded failure, or advice on what
+   * to do if no failure is recorded.
+   */
   public String advice() {
     return failure != null
         ? failure

@@ -10,12 +10,15 @@ import toystore.internal.codec.Json;
 import toystore.protocol.api.Added;
 
 /**
- * What toyctl has noted in the data directory about backups that have more than the store.
+ * A warning that the store has lost sales: a backup contains sales that the store lacks. toyctl
+ * writes this note to the data directory when it compares the store with its backups.
  *
- * @param place the directory or the bucket
- * @param moments the names of the moments that the store does not continue
- * @param sentence what is lost, where it is listed, and both ways out
- * @param weighed true once it is decided whether this loss stops sales
+ * @param place the target: the directory or bucket that contains the backups
+ * @param moments the names of the restore points that contain data that the store lacks
+ * @param sentence the warning for the operator. It says which sales are lost and where they are
+ *     listed, and gives the two remedies: restoring the backup, or accepting the loss
+ * @param weighed whether toyctl has already decided if the store must stop selling because of this
+ *     loss
  */
 public record LossNote(
     String place, List<String> moments, String sentence, @Added boolean weighed) {
@@ -23,12 +26,19 @@ public record LossNote(
     return data.resolve("missing-sales.json");
   }
 
-  /** While this file exists, a comparison is about to run, and the first sales wait for it. */
+  /**
+   * Returns the path of a marker file that exists while a comparison of the store with its backups
+   * is pending. An order replica that has just started delays its first sales while the file
+   * exists.
+   */
   public static Path pendingFile(Path data) {
     return data.resolve("missing-sales.pending");
   }
 
-  /** Null if no loss is known. */
+  /**
+   * Reads the note, or returns null if there is none. If the file is unreadable, returns a note
+   * that says so.
+   */
   public static @Nullable LossNote read(Path data) {
     try {
       return Json.fromJson(BoundedInput.NOTE.bytes(file(data)), LossNote.class);

@@ -16,31 +16,43 @@ import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
 
 /**
- * The commands that rescue a replica of a store. Each line begins with the steps without which its
- * last command would refuse. Messages put it in single quotes, so paths are escaped with
- * backslashes.
+ * Builds the shell commands that error messages suggest for repairing a damaged replica or store.
+ * Each command line includes the preparatory steps, such as stopping nodes, without which the
+ * repair command would refuse to run. Messages print a command line inside single quotes, so paths
+ * are escaped with backslashes instead of being quoted.
+ *
+ * <p>There are two kinds of repair. A <em>heal</em> ({@code toyctl heal}) continues with the data
+ * that the replica's group still has. A <em>restore</em> replaces the data from a backup.
  */
 public record Rescues(StoreConfig config, Path data) {
-  /** What a replica says if its files are beyond repair. */
+  /** The advice in the error message of a replica whose files are beyond repair. */
   public static final String RESTORE = "Restore a backup";
 
-  /** What a heal says if it cannot use a backup. */
+  /** The advice in the error message of a heal that cannot use the chosen backup. */
   public static final String OTHER_BACKUP =
       "Choose another backup with --dir or --backup, or heal without one with --no-backup";
 
-  /** Whether each group has one replica, on the same host, so that both are healed together. */
+  /**
+   * Returns whether the store has exactly one order replica and one catalog replica, and both are
+   * on the same host. In such a store, {@code toyctl heal} always heals both together.
+   */
   public boolean healsBothGroups() {
     List<Node> replicas =
         config.nodes().stream().filter(node -> node.role() != Role.FRONTEND).toList();
     return replicas.size() == 2 && replicas.getFirst().host().equals(replicas.getLast().host());
   }
 
-  /** Whether heal refuses this replica, because it could not count the stock of every catalog. */
+  /**
+   * Returns whether {@code toyctl heal} refuses this replica, so that the store must be backed up
+   * and restored instead. This applies to the only order replica of a store that has several
+   * catalog replicas, or whose catalog is on another host. A heal could not correct the stock in
+   * all of those catalog replicas.
+   */
   public boolean needsCopies(Node replica) {
     return config.nodes(Role.ORDER).equals(List.of(replica)) && !healsBothGroups();
   }
 
-  /** Continues with the data that the replica's group still has. */
+  /** Returns the command line that repairs a replica from the data that its group still has. */
   public String heal(Node replica) {
     if (needsCopies(replica)) {
       return line("toyctl down", "toyctl backup create --stopped", replaceStore());
@@ -48,7 +60,11 @@ public record Rescues(StoreConfig config, Path data) {
     return line(startOthers(replica.role(), replica), "toyctl heal " + replica.name());
   }
 
-  /** Names the replicas that have the logs of several histories, and says what helps. */
+  /**
+   * Returns an error message if the directory of a replica contains the Raft logs of several
+   * histories, and otherwise empty. The message lists these replicas and the commands that fix the
+   * problem.
+   */
   public Optional<String> mixedHistories() {
     List<Node> mixed =
         Stream.concat(config.replicas().stream(), config.topology().changes().lostNodes().stream())
@@ -74,7 +90,10 @@ public record Rescues(StoreConfig config, Path data) {
                     + "'. Then put one whole copy in its place, or restore a backup"));
   }
 
-  /** The ids of a replica's logs. None if they cannot be read, which the replica says itself. */
+  /**
+   * Returns the group ids of the Raft logs in a replica's directory. Returns an empty list if the
+   * directory cannot be read, because the replica reports that error itself.
+   */
   public List<String> logsOf(Node replica) {
     String[] names = data.resolve(replica.name()).resolve("raft").toFile().list();
     return names == null
@@ -82,7 +101,11 @@ public record Rescues(StoreConfig config, Path data) {
         : Stream.of(names).filter(name -> name.matches(Founding.ID)).sorted().toList();
   }
 
-  /** A sentence for the only replica of a group, if its own files are not enough. */
+  /**
+   * Returns the advice for a group's only replica that cannot be repaired from its own files alone.
+   * The advice is to heal it with the help of a backup where that is possible, and otherwise to
+   * restore a backup.
+   */
   public String withBackup(Node replica) {
     Path home = data.resolve(replica.name());
     return replica.role() == Role.ORDER
@@ -94,18 +117,25 @@ public record Rescues(StoreConfig config, Path data) {
         : RESTORE + ": '" + restore(replica) + "'";
   }
 
-  /** Replaces the only replica of a group from a backup, and keeps the present files. */
+  /**
+   * Returns the command line that restores a group's only replica from a backup. The existing files
+   * are renamed, not deleted.
+   */
   public String restore(Node replica) {
     String replace =
         replica.role() == Role.ORDER
             ? line("toyctl down", replaceStore())
             : replaceCatalog(replica);
     String from = backupDirectory();
-    // Nothing may be moved before it is known that the backup can be restored.
+    // Check the backup first, so that no file is moved unless the backup can be restored.
     return line("toyctl backup check --dir " + from, replace + " --dir " + from);
   }
 
-  /** Replaces a running store that has lost files by a backup of all that its nodes still have. */
+  /**
+   * Returns the command line for a store that is still running although its files were deleted. It
+   * backs up all data that the running nodes still have, and then restores the store from that
+   * backup.
+   */
   public String saveAndReplace() {
     return line(
         "toyctl backup create",
@@ -116,7 +146,14 @@ public record Rescues(StoreConfig config, Path data) {
         "toyctl verify");
   }
 
-  /** Saves a store on one host, and replaces it. The arguments follow the two commands. */
+  /**
+   * Returns the command line that stops a store on a single host, backs it up, and then replaces it
+   * with another backup.
+   *
+   * @param place the options that select the target, which are appended to {@code backup create}
+   * @param moment the options that select the restore point, which are appended to {@code backup
+   *     restore}
+   */
   public String saveAndRestore(String place, String moment) {
     return line(
         "toyctl down",
@@ -125,7 +162,10 @@ public record Rescues(StoreConfig config, Path data) {
         "toyctl up");
   }
 
-  /** Where the last backup went, or else a word that the operator replaces. */
+  /**
+   * Returns the target of the last backup as the value for {@code --dir}. If no backup is recorded,
+   * returns a placeholder that the operator has to fill in.
+   */
   private String backupDirectory() {
     String last = BackupState.read(data).create().place();
     return last == null
@@ -149,7 +189,10 @@ public record Rescues(StoreConfig config, Path data) {
         "toyctl backup restore --catalog");
   }
 
-  /** Completes the recovery whose plan is in the data directory. */
+  /**
+   * Returns the command line that completes an interrupted {@code toyctl recover} or {@code toyctl
+   * heal}.
+   */
   public String resume() {
     return new RecoveryFiles(data).isHeal()
         ? heal(config.nodes(Role.ORDER).getFirst())
@@ -160,7 +203,8 @@ public record Rescues(StoreConfig config, Path data) {
     Path settings = RememberedSettings.file(data);
     boolean stays = settings != null && !absolute(settings).startsWith(absolute(data));
     return line(moveAside(data), "toyctl backup restore")
-        // The file replaces the settings of the backup, and may lack the port base.
+        // If the settings file is outside the data directory, pass it to the restore. It then
+        // replaces the settings in the backup. It may not contain the port base, so pass that too.
         + (stays
             ? " --config " + word(String.valueOf(settings)) + " --port-base " + config.portBase()
             : "");
@@ -175,12 +219,18 @@ public record Rescues(StoreConfig config, Path data) {
     return names.isEmpty() ? "" : "toyctl start " + String.join(" ", names);
   }
 
-  /** Joins commands so that the first failure ends them. Leaves out empty ones. */
+  /**
+   * Joins commands with {@code &&}, so that the shell stops at the first failure. Skips empty
+   * commands.
+   */
   private static String line(String... commands) {
     return String.join(" && ", Stream.of(commands).filter(command -> !command.isEmpty()).toList());
   }
 
-  /** Gives a file or directory a name that is free. Of a mount point, it moves the content. */
+  /**
+   * Returns the command that renames a file or directory to an unused name such as {@code
+   * data.old}. A mount point cannot be renamed, so the command moves its content instead.
+   */
   public static String moveAside(Path path) {
     String from = absolute(path).toString();
     String to = from + ".old";
@@ -205,7 +255,10 @@ public record Rescues(StoreConfig config, Path data) {
     return path.toAbsolutePath().normalize();
   }
 
-  /** One word of a command that a message puts in single quotes. */
+  /**
+   * Escapes a text with backslashes, so that a shell reads it as one word. Quotes cannot be used,
+   * because messages print the whole command line inside single quotes.
+   */
   public static String word(String text) {
     return text.replaceAll("[^\\p{L}\\p{N}_@%+=:,./-]", "\\\\$0");
   }

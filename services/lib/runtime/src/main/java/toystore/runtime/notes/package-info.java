@@ -1,4 +1,7 @@
-/** What a data directory says about its backups, its losses and its rescue. */
+/**
+ * Reads the notes about backups and lost sales that toyctl keeps in a data directory, and builds
+ * the commands that repair a damaged store.
+ */
 @NullMarked
 package toystore.runtime.notes;
 
