@@ -22,15 +22,24 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
 
-/** What keeps the nodes of a data directory from starting, before any of them can log a reason. */
+/**
+ * Finds problems that keep the nodes of a data directory from starting, such as a full or unmounted
+ * disk. These problems occur before any node can write a reason to its log file.
+ */
 public final class StartObstacles {
-  /** A disk on which writes fail can still report a few free blocks. */
+  /**
+   * A disk with fewer free bytes than this is reported as full. The limit is above zero because a
+   * disk on which writes fail can still report a few free blocks.
+   */
   private static final long FULL_BYTES = 1 << 20;
 
   private final Path data;
   private final Path failureFile;
 
-  /** This file is empty, because a restore refuses a directory with content. */
+  /**
+   * The marker file that {@link #permitNewStore} creates. The file is empty, because a restore
+   * refuses a data directory that contains any data.
+   */
   private final Path newStorePermit;
 
   public StartObstacles(Path data) {
@@ -39,24 +48,36 @@ public final class StartObstacles {
     this.newStorePermit = data.resolve("new-store");
   }
 
-  /** Says so if the directory has no store, as the mount point of a missing disk has none. */
+  /**
+   * Returns a warning if the data directory contains no store, and otherwise empty. One possible
+   * cause is that the directory is the mount point of a disk that is not mounted.
+   */
   public Optional<String> missingStore() throws IOException {
     return Files.notExists(RecordedSettings.file(data)) && MembershipMarkers.names(data).isEmpty()
         ? Optional.of(data + " contains no store; if it should, check that its disk is mounted")
         : Optional.empty();
   }
 
-  /** Whether a replica has ever run in this directory, even if {@code cluster.json} is lost. */
+  /**
+   * Returns whether a replica has ever run in this directory. This also works if {@code
+   * cluster.json} is lost.
+   */
   public boolean hasMembers() {
     return Files.exists(MembershipMarkers.directory(data));
   }
 
-  /** Lets the service create a store in this directory. The next start of nodes uses this up. */
+  /**
+   * Allows the store's systemd service to create a new store in this directory. The permit is valid
+   * once: the next start of nodes deletes it.
+   */
   public void permitNewStore() throws IOException {
     DurableFiles.replaceShared(newStorePermit, new byte[0]);
   }
 
-  /** Refuses a directory in which the service would create a store that nobody has asked for. */
+  /**
+   * Throws an exception if the directory contains no store and {@link #permitNewStore} was not
+   * called. Otherwise the systemd service would create a new store that nobody has asked for.
+   */
   public void requireStore() throws IOException {
     Optional<String> missing = missingStore();
     if (missing.isPresent() && !Files.exists(newStorePermit)) {
@@ -69,10 +90,14 @@ public final class StartObstacles {
   }
 
   /**
-   * Refuses to begin a new store where one has vanished, because it would sell the same stock
-   * again. Only warns if the directory exists, as it does after {@code down --wipe}.
+   * Refuses to create a new store in a directory whose earlier store has vanished, because the new
+   * store would sell the same stock again. The signs of an earlier store are nodes that still run,
+   * or backups next to the directory.
    *
-   * @param running the nodes that were started with this directory, and still run
+   * <p>If there are backups and the directory itself still exists, as it does after {@code toyctl
+   * down --wipe}, this method only warns.
+   *
+   * @param running the nodes that were started with this directory and still run
    */
   public void checkNewStore(StoreConfig config, List<String> running, Consumer<String> warnings) {
     if (Files.isDirectory(MembershipMarkers.directory(data))) {
@@ -87,7 +112,8 @@ public final class StartObstacles {
     }
     File backups = new File(data.toAbsolutePath().normalize() + "-backups");
     File[] found = backups.listFiles(backup -> new File(backup, BackupFiles.MANIFEST).exists());
-    // On several hosts, the replicas fetch their data from the others.
+    // In a store on several hosts, an empty directory is no risk: its replicas fetch their data
+    // from the other hosts.
     boolean oneHost = config.nodes().stream().map(Topology.Node::host).distinct().count() == 1;
     if (found == null || found.length == 0 || !oneHost) {
       return;
@@ -106,7 +132,10 @@ public final class StartObstacles {
     }
   }
 
-  /** Refuses a directory in which a replica has the logs of two histories. */
+  /**
+   * Throws an exception if a replica in this directory has Raft logs of different histories, for
+   * example because one data directory was copied over another.
+   */
   public void requireOneHistory(StoreConfig config) {
     Optional<String> mixed = new Rescues(config, data).mixedHistories();
     if (mixed.isPresent()) {
@@ -114,7 +143,10 @@ public final class StartObstacles {
     }
   }
 
-  /** Refuses to begin a catalog on only one host of a store that has several. */
+  /**
+   * Refuses to create a new catalog if the store has several hosts and all catalog replicas are on
+   * one of them. Such a store would sell from old stock if that host missed a restore.
+   */
   public void checkNewCatalog(StoreConfig config, List<Topology.Node> starting) throws IOException {
     List<String> catalogs = config.nodes(Role.CATALOG).stream().map(Topology.Node::name).toList();
     if (config.topology().hasCatalogOnOneOfSeveralHosts()
@@ -132,12 +164,16 @@ public final class StartObstacles {
     }
   }
 
-  /** Keeps the reason why the supervisor could not start nodes, until nodes are started. */
+  /**
+   * Saves the reason why the supervisor could not start nodes, so that {@link #find} can report it.
+   * The next successful start of nodes deletes the reason.
+   */
   public void recordFailure(Exception failure) {
     try {
       Files.writeString(failureFile, FailureText.reasonWithPath(failure));
     } catch (IOException _) {
-      // The supervisor also prints the reason, and find() examines the disk itself.
+      // The file is not essential: the supervisor also prints the reason, and find() detects a full
+      // or failing disk without the file.
     }
   }
 
@@ -147,7 +183,7 @@ public final class StartObstacles {
     Files.deleteIfExists(newStorePermit);
   }
 
-  /** A sentence about the first obstacle, or empty if none is known. */
+  /** Returns a sentence that describes the first problem found, or empty if none is found. */
   public Optional<String> find() {
     try {
       return missingStore().or(this::diskProblem).or(this::recordedFailure);
@@ -157,7 +193,9 @@ public final class StartObstacles {
   }
 
   /**
-   * Creates a file, because a disk that refuses writes after an error can look like a sound one.
+   * Returns a sentence if the disk is full or cannot be written, and otherwise empty. The check
+   * creates a test file, because a disk that refuses writes after an error can otherwise look
+   * healthy.
    */
   private Optional<String> diskProblem() {
     try {
@@ -167,7 +205,7 @@ public final class StartObstacles {
       Files.delete(Files.createTempFile(data, "toyctl-status", ".tmp"));
       return Optional.empty();
     } catch (AccessDeniedException _) {
-      // The store belongs to another user.
+      // This is no disk problem: the data directory belongs to another user.
       return Optional.empty();
     } catch (IOException e) {
       return Optional.of("the disk of " + data + " cannot be written: " + FailureText.reason(e));

@@ -18,11 +18,12 @@ import toystore.settings.RememberedSettings;
 import toystore.settings.StoreConfig;
 
 /**
- * The processes of nodes that toyctl has started with the path of a data directory. The operating
- * system knows them also if the directory is gone. Their environment keeps what commands need to
- * reach them.
+ * The running node processes that toyctl has started for one data directory. They are found by
+ * their command lines in the operating system's process list, which works even if the directory was
+ * deleted or moved. The environment variables of each process contain the settings that a toyctl
+ * command needs to connect to its nodes.
  *
- * @param all the newest first
+ * @param all the processes, the newest first
  */
 public record StartedProcesses(Path data, List<Started> all) {
   private static final String CLUSTER_FILE = "TOYCTL_CLUSTER_FILE";
@@ -31,7 +32,7 @@ public record StartedProcesses(Path data, List<Started> all) {
   /** A process, and the names of its nodes. */
   public record Started(ProcessHandle process, List<String> nodes) {}
 
-  /** Looks at all processes of this host. */
+  /** Searches all processes of this host for nodes that were started with this data directory. */
   public static StartedProcesses of(Path data) {
     return new StartedProcesses(
         data,
@@ -59,7 +60,10 @@ public record StartedProcesses(Path data, List<Started> all) {
         : List.of();
   }
 
-  /** The environment variables for a new process of a node. */
+  /**
+   * Returns the environment variables that a new node process must get, so that {@link #recorded}
+   * and {@link #settingsFile} can read them later.
+   */
   public static Map<String, String> environment(Path data) throws IOException {
     Path cluster = RecordedSettings.file(data);
     Path settings = RememberedSettings.file(data);
@@ -74,7 +78,10 @@ public record StartedProcesses(Path data, List<Started> all) {
     return all.stream().flatMap(started -> started.nodes.stream()).sorted().toList();
   }
 
-  /** What {@code cluster.json} said when the newest process started, or null if unknown. */
+  /**
+   * Returns the content that {@code cluster.json} had when the newest process started, or null if
+   * it is unknown.
+   */
   public @Nullable RecordedSettings recorded() {
     try {
       Optional<String> json = variable(CLUSTER_FILE);
@@ -84,7 +91,10 @@ public record StartedProcesses(Path data, List<Started> all) {
     }
   }
 
-  /** The settings file of the newest process, or null if it is unknown or gone. */
+  /**
+   * Returns the settings file of the newest process, or null if the file is unknown or does not
+   * exist.
+   */
   public @Nullable Path settingsFile() {
     return variable(SETTINGS_FILE).map(Path::of).filter(Files::isRegularFile).orElse(null);
   }

@@ -1,4 +1,7 @@
-/** The files that toyctl keeps in a data directory: run files, logs and the cluster file. */
+/**
+ * The files that toyctl keeps in a data directory: run files (each describes the process of one
+ * node), the nodes' log files, and {@code cluster.json}.
+ */
 @NullMarked
 package toystore.toyctl.cluster.datadir;
 

@@ -19,7 +19,7 @@ import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.process.NodePorts;
 
-/** Finds certificates that open no connection, or soon will not. */
+/** Finds TLS certificates that are unreadable, untrusted, expired, or about to expire. */
 public final class CertificateChecks {
   private final CertificateFiles files;
   private final List<Finding> findings = new ArrayList<>();
@@ -28,7 +28,10 @@ public final class CertificateChecks {
     this.files = new CertificateFiles(config.security().certificateDirectory());
   }
 
-  /** Why every node refuses toyctl, or empty if its certificate is valid or it needs none. */
+  /**
+   * Returns the problem with toyctl's own certificate, which makes every node refuse toyctl's
+   * connections. Returns empty if the certificate is valid or the store does not use TLS.
+   */
   public static Optional<String> ownProblem(StoreConfig config) {
     CertificateChecks checks = new CertificateChecks(config);
     if (config.security().encrypted()) {
@@ -41,10 +44,11 @@ public final class CertificateChecks {
   }
 
   /**
-   * Checks the certificates that nodes present, and the files of this host's other processes.
+   * Checks the certificates that running nodes present. Also checks the certificate files of
+   * toyctl, of the monitoring, and of the nodes of this host that have not answered.
    *
-   * @param probes how each node has answered a status request
-   * @param running the settings of the nodes that have answered
+   * @param probes the result of a status request to each node
+   * @param running the settings that the running nodes have reported, including their certificates
    * @return only warnings and problems
    */
   public static List<Finding> run(

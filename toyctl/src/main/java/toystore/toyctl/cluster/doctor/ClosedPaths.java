@@ -13,8 +13,9 @@ import java.util.stream.Collectors;
 import toystore.toyctl.cluster.ShellWord;
 
 /**
- * Collects the files and directories whose permissions keep a user from the given paths. It knows
- * no access lists, and of the user's groups only the one with the same name.
+ * Collects the files and directories whose POSIX permissions deny a user access to given paths. The
+ * check ignores access control lists. It also assumes that the user belongs only to the Unix group
+ * that has the user's name.
  */
 public final class ClosedPaths {
   private final String user;
@@ -33,7 +34,10 @@ public final class ClosedPaths {
     }
   }
 
-  /** The user must read this file or list this directory, if it exists. */
+  /**
+   * Checks that the user can read this file or list this directory. Does nothing if the path does
+   * not exist.
+   */
   public void read(Path path) throws IOException {
     if (Files.exists(path)) {
       reach(path);
@@ -41,7 +45,7 @@ public final class ClosedPaths {
     }
   }
 
-  /** The user must enter all directories above this path. */
+  /** Checks that the user can enter all directories above this path. */
   public void reach(Path path) throws IOException {
     for (Path above = path.toRealPath().getParent(); above != null; above = above.getParent()) {
       require(above, "..x");
@@ -60,7 +64,10 @@ public final class ClosedPaths {
     }
   }
 
-  /** The closed paths with blanks between them; empty if there is none. */
+  /**
+   * Returns the paths that have failed a check, separated by spaces, or an empty string if all have
+   * passed.
+   */
   public String list() {
     return closed.stream().map(ShellWord::quoted).collect(Collectors.joining(" "));
   }

@@ -10,12 +10,12 @@ import java.util.Locale;
  * @param details what was measured, and what to do about a problem
  */
 public record Finding(String check, Result result, String details) {
-  /** Whether the store can work. */
+  /** The severity of a finding. */
   public enum Result {
     OK,
     /** The store works, but less well than it could. */
     WARNING,
-    /** The store does not start, or does not keep a promise. */
+    /** The store cannot start, or cannot keep one of its guarantees. */
     PROBLEM;
 
     @JsonValue

@@ -23,18 +23,30 @@ import toystore.toyctl.cluster.process.NodePorts;
 public final class HostChecks {
   private static final int JAVA = 25;
 
-  /** JDK-8369227 is mended in 25.0.3, and JDK-8373120 in 25.0.4. */
+  /**
+   * The first JDK version without the two bugs that can lose a virtual thread. JDK-8369227 is fixed
+   * in 25.0.3, and JDK-8373120 in 25.0.4.
+   */
   private static final Runtime.Version KEEPS_THREADS = Runtime.Version.parse("25.0.4");
 
-  /** With less space, a busy store can fill the disk within hours. */
+  /**
+   * The free disk space below which the check warns. With less space, a busy store can fill the
+   * disk within hours.
+   */
   private static final long FREE_BYTES = 2L << 30;
 
   private static final int SYNCS = 20;
 
-  /** Each purchase waits for a sync, so a slower disk is the main part of its latency. */
+  /**
+   * The median fsync time above which the check warns. Each purchase waits for an fsync, so on a
+   * slower disk the fsync is the main part of a purchase's latency.
+   */
   private static final double SLOW_SYNC_MS = 20;
 
-  /** A front end uses half of the limit for connections, and an opening brings thousands. */
+  /**
+   * The check warns if a process may open fewer files than this. A front end uses at most half of
+   * its limit for connections, and the opening of a sale brings thousands of connections.
+   */
   private static final long OPEN_FILES = 16_384;
 
   private final StoreConfig config;
@@ -97,7 +109,7 @@ public final class HostChecks {
             "other programs use " + String.join(", ", taken) + "; select others with --port-base");
   }
 
-  /** The data directory, or the closest directory above it that exists. */
+  /** Returns the data directory if it exists, and otherwise its closest ancestor that exists. */
   private Path existing() {
     Path directory = data;
     while (!Files.isDirectory(directory) && directory.getParent() != null) {

@@ -9,14 +9,17 @@ import toystore.toyctl.cluster.doctor.Finding.Result;
 
 /** Checks that the nodes of this host fit into its memory, also when their heaps are full. */
 final class MemoryCheck {
-  /** An allowance for the classes, the compiled code, the stacks and the buffers of one process. */
+  /**
+   * The estimated memory that one JVM needs outside its heap, for classes, compiled code, stacks
+   * and buffers.
+   */
   private static final long BESIDE_HEAP_MB = 100;
 
   private MemoryCheck() {}
 
   /**
-   * The memory of this computer, or the limit of this process's control group if that is lower. The
-   * JVM reads this limit from cgroup v1 and v2.
+   * Returns the memory of this computer, or the limit of this process's control group if that is
+   * lower. The JVM reads this limit from cgroup v1 and v2.
    */
   static long availableBytes() {
     return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();

@@ -8,11 +8,15 @@ import toystore.internal.text.FailureText;
 import toystore.settings.SecuritySettings;
 import toystore.settings.SocketDirectory;
 
-/** Finds what keeps a proxy from its socket. The store itself would look healthy meanwhile. */
+/**
+ * Finds problems that keep a reverse proxy from connecting to the Unix sockets of the front ends
+ * (setting {@code security.proxy-sockets}). These problems need a check of their own, because the
+ * store itself looks healthy while the proxy cannot connect.
+ */
 public final class ProxyChecks {
   private ProxyChecks() {}
 
-  /** One sentence for each obstacle on this host. */
+  /** Returns one sentence for each problem on this host. */
   public static List<String> obstacles(SecuritySettings security) {
     try {
       return security.hasProxySockets() ? find(security) : List.of();

@@ -13,12 +13,15 @@ import toystore.settings.Topology.Node;
 
 /** Finds settings that are valid one by one, but work against each other. */
 public final class SettingsChecks {
-  /** An election takes at most this number of election timeouts, unless votes are split often. */
+  /**
+   * The longest duration of an election, in election timeouts. An election takes longer only if the
+   * vote is split repeatedly.
+   */
   private static final int ELECTION = 3;
 
   private SettingsChecks() {}
 
-  /** One sentence for each conflict. */
+  /** Returns one sentence for each conflict between settings. */
   public static List<String> conflicts(StoreConfig config) {
     List<String> conflicts = new ArrayList<>();
     Duration deadline = config.http().requestDeadline();
@@ -54,7 +57,10 @@ public final class SettingsChecks {
     return conflicts;
   }
 
-  /** A group on several hosts should survive the failure of any one host. */
+  /**
+   * Adds a conflict if a group has several hosts and one host has a majority of its replicas. A
+   * group on several hosts should survive the failure of any one host.
+   */
   private static void addSharedHost(List<Node> group, List<String> conflicts) {
     Map<String, Integer> members = new HashMap<>();
     group.forEach(node -> members.merge(node.host(), 1, Integer::sum));
@@ -70,7 +76,10 @@ public final class SettingsChecks {
     });
   }
 
-  /** One sentence for each value with which running nodes differ from the settings. */
+  /**
+   * Returns one sentence for each setting whose value on running nodes differs from its value in
+   * {@code config}.
+   */
   public static List<String> differences(StoreConfig config, Map<Node, NodeSettings> answers) {
     record Difference(String key, String used, String wanted) {}
     Map<Difference, List<String>> nodes = new LinkedHashMap<>();

@@ -22,7 +22,7 @@ import toystore.toyctl.cluster.doctor.Finding.Result;
 /**
  * Compares the JDK's rules for the store's time zone with those of the operating system. A JDK has
  * its own copy of the rules, which an update of the system does not change. After a country has
- * changed its clocks, an old JDK would open a sale at the wrong hour.
+ * changed its time zone rules, an old JDK would open a sale at the wrong hour.
  */
 final class ZoneCheck {
   static final Path SYSTEM_DATA = Path.of("/usr/share/zoneinfo");
@@ -31,8 +31,9 @@ final class ZoneCheck {
   private static final Duration STEP = Duration.ofMinutes(30);
 
   /**
-   * A line of {@code zdump -i} has the local day and time at which an offset begins, and then that
-   * offset. The first line has two dashes in place of the day and the time.
+   * Matches a line of the output of {@code zdump -i}. The line contains the local date and time at
+   * which a UTC offset takes effect, and then that offset. The first line has a dash instead of the
+   * date, and another instead of the time.
    */
   private static final Pattern PERIOD =
       Pattern.compile("(-|\\d{4}-\\d\\d-\\d\\d)\t(-|[\\d:]+)\t([-+]\\d+).*");
@@ -62,12 +63,15 @@ final class ZoneCheck {
                 .formatted(facts, LocalDate.ofInstant(differs.get(), zone)));
   }
 
-  /** Returns the offsets of a zone's file by their beginning, or none if they cannot be read. */
+  /**
+   * Reads the UTC offsets from a time zone file, keyed by the time at which each takes effect.
+   * Returns an empty map if the file cannot be read.
+   */
   private static NavigableMap<Instant, ZoneOffset> offsets(Path file, Instant now)
       throws InterruptedException {
     int year = now.atOffset(ZoneOffset.UTC).getYear();
     NavigableMap<Instant, ZoneOffset> offsets = new TreeMap<>();
-    // zdump takes a missing file for UTC.
+    // Check that the file exists, because zdump treats a missing file as UTC instead of failing.
     for (String line : Files.exists(file) ? zdump(file, year) : List.<String>of()) {
       Matcher period = PERIOD.matcher(line);
       if (period.matches()) {

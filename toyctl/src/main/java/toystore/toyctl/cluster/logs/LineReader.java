@@ -13,7 +13,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import toystore.runtime.logs.RotatedLog;
 
-/** Reads the log of one node line by line, also while the node writes it. */
+/** Reads the log file of one node line by line, even while the node writes to it. */
 final class LineReader {
   private static final int CHUNK = 1 << 16;
   private static final int COMPARED = 256;
@@ -27,13 +27,18 @@ final class LineReader {
   private long offset = UNKNOWN;
   private Instant time = Instant.MIN;
 
-  /** The last bytes before the offset. If the log has others there, somebody has replaced it. */
+  /**
+   * The last bytes that were read before {@link #offset}. If the log file later has different bytes
+   * at that position, somebody has replaced the file.
+   */
   private byte[] seen = {};
 
   /**
+   * Creates a reader for the log file of a node.
+   *
    * @param follow whether the node may still complete its last line; if false, an incomplete last
-   *     line counts as a line
-   * @param begin the reader may leave out lines before this time
+   *     line is returned as a line
+   * @param begin the reader may skip lines that were logged before this time
    */
   LineReader(String node, Path file, boolean follow, Instant begin) {
     this.node = node;
@@ -48,8 +53,8 @@ final class LineReader {
   }
 
   /**
-   * Returns an offset before the first line that was logged at a time or later. Finds it by a
-   * binary search, so that a large log is not read from its start.
+   * Returns an offset that lies before the first line logged at or after {@code time}. Uses a
+   * binary search, so that a large log file is not read from its start.
    */
   private long offsetOf(Instant time) throws IOException {
     long before = log.start();
@@ -65,7 +70,10 @@ final class LineReader {
     return before;
   }
 
-  /** Whether the first time in a section is before this time. False if it contains no time. */
+  /**
+   * Returns whether the first timestamp in the section is before {@code time}. Returns false if the
+   * section contains no timestamp.
+   */
   private boolean isBefore(Instant time, RotatedLog.Section section) {
     return new String(section.bytes(), StandardCharsets.UTF_8)
         .lines()
@@ -77,7 +85,9 @@ final class LineReader {
         .isPresent();
   }
 
-  /** The next line, or null if the log has no further line yet. */
+  /**
+   * Returns the next line without consuming it, or null if the log file has no further line yet.
+   */
   @Nullable LogLine peek() throws IOException {
     if (offset == UNKNOWN) {
       offset = begin.equals(Instant.MIN) ? 0 : offsetOf(begin);
@@ -103,7 +113,10 @@ final class LineReader {
     return lines.peek();
   }
 
-  /** Reads from the offset on, or from the start of a file that was emptied, moved or deleted. */
+  /**
+   * Reads up to {@code size} bytes from the current offset. If the log file was emptied, moved or
+   * deleted since the last read, reads from the start of the new file instead.
+   */
   private RotatedLog.Section readOn(int size) throws IOException {
     try {
       long from = offset - seen.length;
@@ -114,7 +127,8 @@ final class LineReader {
       }
       return log.read(offset, size);
     } catch (EOFException | NoSuchFileException _) {
-      // That is happening at this moment.
+      // The log file is being emptied, moved or deleted during this read. Return no bytes; the next
+      // call tries again.
       return new RotatedLog.Section(offset, new byte[0]);
     }
   }

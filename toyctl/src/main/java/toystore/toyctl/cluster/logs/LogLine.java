@@ -14,16 +14,19 @@ import tools.jackson.databind.annotation.JsonSerialize;
 import tools.jackson.databind.util.StdConverter;
 
 /**
- * A line in the log of a node.
+ * A line in the log file of a node.
  *
- * @param time when the line was logged. A line without its own time, such as a line of a stack
+ * @param time when the line was logged. A line without its own timestamp, such as a line of a stack
  *     trace, has the time of the line before it
  * @param text the whole line
  */
 @JsonPropertyOrder({"time", "node", "text"})
 public record LogLine(
     String node, @JsonSerialize(converter = WithOffset.class) Instant time, String text) {
-  /** The time at the beginning of a line. Without an offset from UTC, it is in this host's zone. */
+  /**
+   * Matches the timestamp at the beginning of a line. A timestamp without a UTC offset is in this
+   * host's time zone.
+   */
   private static final Pattern TIME =
       Pattern.compile("\\d{4}-\\d\\d-\\d\\d [\\d:.]{12}([-+]\\d\\d:\\d\\d)? ");
 
@@ -32,13 +35,16 @@ public record LogLine(
     return new LogLine(node, own == null ? before : own.toInstant(), text);
   }
 
-  /** The time at the beginning of a line, or null if it has none. */
+  /** Returns the timestamp at the beginning of a line, or null if the line has none. */
   static @Nullable OffsetDateTime ownTime(String text) {
     Matcher time = TIME.matcher(text);
     return time.lookingAt() ? parseTime(time.group().strip(), ZoneId::systemDefault) : null;
   }
 
-  /** Reads a time as logs show it, or in the form of ISO 8601. Null if the text is neither. */
+  /**
+   * Parses a time in the format of the log files or in ISO 8601. Returns null if the text has
+   * neither format.
+   */
   public static @Nullable OffsetDateTime parseTime(String text, Supplier<ZoneId> zone) {
     String iso = text.replace(' ', 'T');
     try {
@@ -50,7 +56,10 @@ public record LogLine(
     }
   }
 
-  /** Gives a time its offset from UTC. The result is null if no earlier line had a time. */
+  /**
+   * Formats a time for JSON, with this host's UTC offset. The result is null for {@link
+   * Instant#MIN}, which means that neither the line nor an earlier line had a timestamp.
+   */
   static final class WithOffset extends StdConverter<Instant, @Nullable String> {
     @Override
     public @Nullable String convert(Instant time) {
@@ -60,7 +69,7 @@ public record LogLine(
     }
   }
 
-  /** The name of the logger, if the line reports an {@link #event}. */
+  /** Returns the name of the logger. Call this only for a line that reports an {@link #event}. */
   public String source() {
     return text.strip().split(" ", 5)[3];
   }

@@ -12,32 +12,44 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import toystore.toyctl.cluster.datadir.NodeLog;
 
-/** The lines in the logs of several nodes, sorted by time. */
+/** The lines in the log files of several nodes, sorted by time. */
 public final class MergedLog {
   private final Map<String, LineReader> readers = new LinkedHashMap<>();
   private final Function<String, LineReader> opener;
 
-  /** The readers that had no further line. Asking one again reads its files. */
+  /**
+   * The readers that have reached the end of their log file. They are skipped until all readers
+   * have reached the end, because each poll of such a reader reads its files again.
+   */
   private final Set<LineReader> ended = new HashSet<>();
 
-  /** The reader of the previous line. Lines with the same time stay together. */
+  /**
+   * The reader that supplied the previous line. It wins a tie between equal times, so that the
+   * lines of one node with the same time, such as a stack trace, stay together.
+   */
   private @Nullable LineReader last;
 
   /**
+   * Opens the log files of these nodes.
+   *
    * @param follow whether the caller waits for further lines
-   * @param begin the caller needs no lines before this time. Most of them are left out, but not all
+   * @param begin the caller needs no lines before this time. Most earlier lines are skipped, but
+   *     not all
    */
   public MergedLog(Path data, List<String> nodes, boolean follow, Instant begin) {
     this.opener = node -> new LineReader(node, NodeLog.path(data, node), follow, begin);
     include(nodes);
   }
 
-  /** Also reads the logs of these nodes. */
+  /** Adds the log files of these nodes to the merge. */
   public void include(List<String> nodes) {
     nodes.forEach(node -> readers.computeIfAbsent(node, opener));
   }
 
-  /** The lines that one node writes from an offset of its log on. */
+  /**
+   * Returns a reader of one node's log file, which begins at this offset and includes the lines
+   * that the node writes later.
+   */
   public static MergedLog following(Path data, String node, long offset) {
     MergedLog log = new MergedLog(data, List.of(node), true, Instant.MIN);
     log.readers.values().forEach(reader -> reader.skipTo(offset));
@@ -45,8 +57,8 @@ public final class MergedLog {
   }
 
   /**
-   * The next line, or null if the logs contain no further line yet. While nodes write lines at the
-   * same time, the order of these lines can differ a little from the order of their times.
+   * Returns the next line, or null if the log files contain no further line yet. Lines that several
+   * nodes are writing at the same time can be returned slightly out of time order.
    */
   public @Nullable LogLine next() throws IOException {
     LogLine line = takeEarliest();

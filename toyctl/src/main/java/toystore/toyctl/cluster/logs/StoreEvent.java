@@ -7,8 +7,8 @@ import tools.jackson.databind.annotation.JsonSerialize;
 import toystore.toyctl.cluster.datadir.CrashLog;
 
 /**
- * Something that happened to a node: a start, a stop, a crash, an election, a rehearsal, or a
- * problem.
+ * Something that happened to a node: a start, a stop, a crash, an election, a rehearsal (the
+ * warm-up before a sale opens), or a problem.
  *
  * @param level "INFO", "WARNING" or "SEVERE"
  */
@@ -21,7 +21,9 @@ public record StoreEvent(
 
   private static final String SUPERVISOR = "supervisor";
 
-  /** The classes of nodes whose messages of the level INFO are events. */
+  /**
+   * The loggers whose INFO messages are events. Warnings and errors of any logger are events too.
+   */
   public static final Set<String> SOURCES =
       Set.of(
           "toystore.node.Node",

@@ -1,4 +1,7 @@
-/** The logs of several nodes as one sequence of lines, and the events in it. */
+/**
+ * Merges the log files of several nodes into one sequence of lines, and finds the events in these
+ * lines.
+ */
 @NullMarked
 package toystore.toyctl.cluster.logs;
 

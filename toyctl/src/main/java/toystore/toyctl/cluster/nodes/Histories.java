@@ -17,14 +17,16 @@ import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.ParallelTasks;
 
 /**
- * Finds replicas that can never form one group, such as those of a host that has missed a restore.
+ * Finds replicas that can never form one group because they belong to different histories. This
+ * happens, for example, if one host has missed a restore.
  *
- * @param groups the answers of the replicas that have answered
+ * @param groups for each replica that has answered, its description of the group and the history to
+ *     which it belongs
  */
 public record Histories(StoreConfig config, Map<Node, MemberGroup> groups) {
   private static final List<Role> ROLES = List.of(Role.ORDER, Role.CATALOG);
 
-  /** Asks the replicas among these nodes. */
+  /** Asks each replica among these nodes to which group and history it belongs. */
   public static Histories read(StoreConfig config, List<Node> nodes, Duration timeout)
       throws InterruptedException {
     StatusClient client = new StatusClient(config);
@@ -36,7 +38,10 @@ public record Histories(StoreConfig config, Map<Node, MemberGroup> groups) {
     return new Histories(config, groups);
   }
 
-  /** What is wrong and what helps, or nothing if all replicas of each group fit each other. */
+  /**
+   * Returns warnings that describe each conflict and its remedy. The list is empty if the replicas
+   * of each group have the same history.
+   */
   public List<String> warnings() {
     Node catalog = config.nodes(Role.CATALOG).getFirst();
     if (config.nodes(Role.CATALOG).size() == 1
@@ -64,7 +69,10 @@ public record Histories(StoreConfig config, Map<Node, MemberGroup> groups) {
     return Collections.unmodifiableList(warnings);
   }
 
-  /** The warning about the replicas of a host that do not fit a majority, if there are any. */
+  /**
+   * Returns a warning about the replicas of this host whose history differs from that of their
+   * group's majority, or empty if the host has no such replica.
+   */
   public Optional<String> outsidersOn(String host) {
     List<Node> outsiders =
         ROLES.stream()
@@ -102,7 +110,11 @@ public record Histories(StoreConfig config, Map<Node, MemberGroup> groups) {
                     + " && toyctl up'"));
   }
 
-  /** If the whole host has another history, so has a replica that is alone in its group. */
+  /**
+   * Returns an extra warning if the host also has a replica that is the only member of its group,
+   * and otherwise an empty string. That replica has no majority to be compared with. But if all
+   * other replicas of the host have a different history, that replica has a different history too.
+   */
   private String onlyReplicaOn(String host, List<Node> outsiders) {
     List<Node> others =
         groups.keySet().stream()
@@ -124,7 +136,10 @@ public record Histories(StoreConfig config, Map<Node, MemberGroup> groups) {
         && majority(node.role()).filter(store -> !store.fits(of(node))).isPresent();
   }
 
-  /** The answer of one member of the group that has begun with a majority. */
+  /**
+   * Returns the answer of one replica of the majority, or empty if there is no majority. A majority
+   * exists if more than half of the replicas of this role have agreed on the same group id.
+   */
   private Optional<MemberGroup> majority(Role role) {
     List<MemberGroup> begun = answers(role).filter(one -> one.founding().agreed()).toList();
     return begun.stream()

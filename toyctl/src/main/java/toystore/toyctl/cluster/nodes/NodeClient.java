@@ -55,7 +55,8 @@ public final class NodeClient {
   }
 
   /**
-   * A client for polls. Its status requests reuse connections, which spares the nodes handshakes.
+   * Returns a client for repeated polling. Its status requests reuse connections, which saves the
+   * nodes a handshake for each request.
    */
   public NodeClient polling(NodeCaller caller) {
     return new NodeClient(http, config, StatusClient.over(config, caller));
@@ -63,7 +64,7 @@ public final class NodeClient {
 
   /**
    * Requests the status of a node. If the request fails, this method returns a result that
-   * describes the failure. On a crowded machine, it waits longer than the limit.
+   * describes the failure. On an overloaded machine, it waits longer than {@code limit}.
    */
   public ProbeResult probe(Node node, Duration limit) throws InterruptedException {
     return statuses.probe(node, patience.stretch(limit));
@@ -75,13 +76,13 @@ public final class NodeClient {
     return ParallelTasks.forEach(nodes, node -> probe(node, limit));
   }
 
-  /** Whether an order replica says that it differs from the majority. */
+  /** Returns whether an order replica reports that its data differ from those of the majority. */
   public boolean differs(Node node, Duration limit) {
     return statuses.hashes(node, limit).filter(ReplicaHashes::differs).isPresent();
   }
 
   /**
-   * Reads one page of a replica's order log.
+   * Reads one page of the orders that a replica stores.
    *
    * @param after the number of the last order before the page, or -1 for the first page
    * @param limit the largest number of orders in the page
@@ -100,28 +101,32 @@ public final class NodeClient {
     try {
       return records.rows(stored);
     } catch (IOException _) {
-      // The replica now decodes the records itself, and so learns that its file is damaged.
+      // The stored bytes cannot be decoded. Ask again with the call that makes the replica decode
+      // the records itself, so that the replica detects the damage in its H2 file.
       return ask(node, OrderCalls.JOURNAL.with(next), time).records();
     }
   }
 
   /**
-   * Reads the orders of a replica from a number on.
+   * Returns a cursor over the orders of a replica, beginning with order number {@code first}.
    *
    * @param end the number of orders that the replica is known to have
-   * @param time the limit for one page
+   * @param time the time limit for reading one page
    */
   public RowCursor<LoggedOrder> orders(Node node, long first, long end, Duration time) {
     return new RowCursor<>(
         from -> log(node, from - 1, PAGE, time), LoggedOrder::number, first, end);
   }
 
-  /** Like {@link #orders}, for the journal. */
+  /**
+   * Returns a cursor over the journal records of a replica. The parameters are those of {@link
+   * #orders}.
+   */
   public RowCursor<JournalRecord> records(Node node, long first, long end, Duration time) {
     return new RowCursor<>(from -> journal(node, from, time), JournalRecord::number, first, end);
   }
 
-  /** Reads what an order replica knows about archived orders. */
+  /** Reads the summary that an order replica keeps of its archived orders. */
   public ArchivedOrders archived(Node node, Duration time)
       throws IOException, InterruptedException {
     return ask(node, OrderCalls.ARCHIVED.with(NOTHING), time);
@@ -142,12 +147,18 @@ public final class NodeClient {
     return request.answerIn(new NodeReply(reply.status(), reply.body(), null));
   }
 
-  /** The state of all nodes as a front end sees it, from its public route. */
+  /**
+   * Returns the state of all nodes as a front end reports it for the public request {@code GET
+   * /cluster}.
+   */
   public JsonNode cluster(Node frontEnd, Duration limit) throws IOException, InterruptedException {
     return Json.tree(http.get(config.url(frontEnd) + ApiPaths.CLUSTER, limit).body()).path("data");
   }
 
-  /** Asks the front ends why nobody can buy. Null if people can buy, or no front end answers. */
+  /**
+   * Asks the front ends why the store cannot sell. Returns null if the store can sell, or if no
+   * front end answers.
+   */
   public @Nullable String whyNobodyCanBuy(Duration limit) {
     for (Node frontEnd : config.nodes(Role.FRONTEND)) {
       try {

@@ -7,7 +7,10 @@ import org.jspecify.annotations.Nullable;
 import toystore.internal.codec.CborDecoder;
 import toystore.internal.codec.CborReader;
 
-/** Decodes a page only once if several replicas send the same bytes, as in a comparison. */
+/**
+ * Decodes pages of rows from CBOR, and caches the last page. When replicas are compared, they
+ * usually send the same bytes for a page, so the page is decoded only once.
+ */
 final class PageDecoder<T> {
   private final CborDecoder<List<T>> decoder;
   private byte @Nullable [] last;

@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
 import toystore.toyctl.cluster.ErrorText;
 
 /**
- * Reads the orders or the records of a replica row by row. The cursor keeps at most two pages in
- * memory: the page that the caller reads, and the next page, which is fetched in the background.
+ * Reads the orders or the journal records of a replica row by row. The cursor keeps at most two
+ * pages in memory: the page that the caller reads, and the next page, which is fetched in the
+ * background.
  */
 public final class RowCursor<T> {
   interface Pages<T> {
@@ -27,8 +28,10 @@ public final class RowCursor<T> {
   private long from;
 
   /**
-   * @param end the number of rows that the replica is known to have. Later ones are fetched only
-   *     when the caller asks for them, because they may not exist earlier
+   * Creates a cursor that begins at row number {@code first}.
+   *
+   * @param end the number of rows that the replica is known to have. A page beyond these rows is
+   *     not prefetched, because its rows may not exist until the caller asks for them
    */
   RowCursor(Pages<T> pages, ToLongFunction<T> numberOf, long first, long end) {
     this.pages = pages;
@@ -56,7 +59,8 @@ public final class RowCursor<T> {
       if (rows.isEmpty()) {
         return null;
       }
-      // A damaged number must not lead back to earlier rows.
+      // Advance by at least the size of the page. Otherwise a corrupt number in the last row could
+      // move the cursor back to rows that it has already returned.
       readAhead(Math.max(from + rows.size(), numberOf.applyAsLong(rows.getLast()) + 1));
       page = rows.iterator();
     }

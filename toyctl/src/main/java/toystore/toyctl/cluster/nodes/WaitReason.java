@@ -9,7 +9,7 @@ import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
 
 /**
- * What a node that is not ready waits for.
+ * The reason why a node is not ready yet.
  *
  * @param text a sentence without its subject, such as "waits for a majority of the order replicas"
  * @param missing the nodes without which the node cannot become ready; empty if the node needs only
@@ -52,7 +52,8 @@ public record WaitReason(String text, List<Node> missing) {
                 : "a majority of the " + plural(role));
         missing.addAll(down);
       } else if (role == node.role() && status.term() == null && !down.isEmpty()) {
-        // A replica without files first asks all others whether their group is new.
+        // A replica without files needs all other replicas, not just a majority: it first asks each
+        // of them whether the group is new.
         groups.add("the other " + plural(role) + " to begin their group");
         missing.addAll(down);
       }
@@ -64,7 +65,10 @@ public record WaitReason(String text, List<Node> missing) {
     return new WaitReason(withoutMissingNodes(node, status), List.of());
   }
 
-  /** What a replica waits for that copies the data of its group. It does not listen meanwhile. */
+  /**
+   * Finds out what a joining replica waits for. Such a replica must first copy the data of its
+   * group, and does not listen on its port until then, so it has no status.
+   */
   public static WaitReason ofJoining(
       StoreConfig config, Node node, Predicate<Node> running, Predicate<Node> stopped) {
     List<Node> missing =
@@ -80,8 +84,9 @@ public record WaitReason(String text, List<Node> missing) {
   }
 
   /**
-   * Says which of these nodes do not run. The others may run: they can be slow, starting, cut off,
-   * or have another certificate.
+   * Describes the missing nodes, for example "order-1 does not run; order-2 does not answer". A
+   * node that is not known to be stopped is described as not answering, because it may be slow,
+   * starting, cut off by the network, or using a certificate that does not match.
    */
   public static String absence(List<Node> missing, Predicate<Node> stopped) {
     List<String> parts = new ArrayList<>();

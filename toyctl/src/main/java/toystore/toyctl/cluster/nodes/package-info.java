@@ -1,4 +1,4 @@
-/** A client that reads the status and the order log of individual nodes. */
+/** A client that reads the status, the orders and the journal of individual nodes. */
 @NullMarked
 package toystore.toyctl.cluster.nodes;
 

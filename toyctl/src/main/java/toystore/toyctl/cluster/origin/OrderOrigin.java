@@ -23,15 +23,16 @@ import toystore.toyctl.cluster.Lookups;
 import toystore.toyctl.cluster.TextTable;
 
 /**
- * How an order came into the order log.
+ * How an order was placed, and how it reached each order replica.
  *
- * @param placedBy the replica that led when the order was placed, or null if no replica knows it
- * @param term the Raft term of the log entry, or null if no replica knows it
+ * @param placedBy the replica that was the leader when the order was placed, or null if no replica
+ *     remembers the leader
+ * @param term the term of the order's entry in the Raft log, or null if no replica remembers it
  * @param hold the state of the order's hold (its reservation of stock), or null if no catalog
  *     leader answered
- * @param sale the order with its checkout and customer, or null if no front end has told them
- * @param refunds the cancellations with all fields, also those of no units; null if no front end
- *     has told them
+ * @param sale the order with its checkout and customer, or null if it was not read from a front end
+ * @param refunds all cancellations of the order, including those that only give money back and take
+ *     back no units; null if they were not read from a front end
  */
 public record OrderOrigin(
     LoggedOrder order,
@@ -57,9 +58,10 @@ public record OrderOrigin(
   }
 
   /**
-   * What one replica knows about the order.
+   * Whether one replica has the order, and how the order reached it.
    *
-   * @param arrival how the replica got the order, or null unless it has the order
+   * @param arrival how the replica got the order, or null if the replica lacks the order or does
+   *     not answer
    */
   public record Replica(String node, State state, OrderHistory.@Nullable Arrival arrival) {
     static Replica of(String node, Optional<OrderHistory> answer) {
@@ -76,7 +78,10 @@ public record OrderOrigin(
     replicas = List.copyOf(replicas);
   }
 
-  /** Adds the checkout, the customer and the cancellations. */
+  /**
+   * Returns a copy that also contains the order's checkout, customer and cancellations, which this
+   * method reads from a front end.
+   */
   public OrderOrigin withSale(ToyStore store) throws InterruptedException {
     List<Refund> all = store.sales().tickets().refunds(order.number());
     return new OrderOrigin(

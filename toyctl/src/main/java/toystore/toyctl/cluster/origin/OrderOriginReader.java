@@ -21,7 +21,7 @@ import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.ParallelTasks;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
-/** Asks all order replicas and the catalog what they know about one order. */
+/** Asks all order replicas and the catalog how one order was placed and replicated. */
 public final class OrderOriginReader {
   private final StoreConfig config;
   private final NodeClient client;
@@ -88,7 +88,7 @@ public final class OrderOriginReader {
     try {
       return Optional.of(client.ask(node, request, deadline.timeLimit()));
     } catch (IOException _) {
-      // The report says that this node did not answer.
+      // The failure is not lost: the resulting OrderOrigin shows which answers are missing.
       return Optional.empty();
     }
   }

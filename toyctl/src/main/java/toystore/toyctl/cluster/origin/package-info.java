@@ -1,4 +1,6 @@
-/** Explains how an order came into the order log, from what each node knows about it. */
+/**
+ * Explains how an order was placed and how it reached each replica, from the answers of the nodes.
+ */
 @NullMarked
 package toystore.toyctl.cluster.origin;
 

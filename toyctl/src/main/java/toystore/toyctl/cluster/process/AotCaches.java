@@ -9,12 +9,15 @@ import java.util.List;
 import toystore.db.log.files.DurableFiles;
 
 /**
- * The ahead-of-time (AOT) caches of the distribution (JEP 514). Each role has a cache that contains
- * loaded and linked classes, and profiles from a training run. A cache halves the CPU time that a
- * node needs to start. The JVM ignores a cache that another JVM made. However, JDK 25 uses cached
- * classes even if their jar has changed after the training run (JDK-8377932). Therefore a stamp of
- * the jars and the JDK is stored next to the caches, and nodes start without caches if the present
- * stamp differs. Only {@code bin/toyctl} computes stamps, because it needs one before any JVM runs.
+ * The ahead-of-time (AOT) caches of the distribution (JEP 514). Each node role has a cache that
+ * contains loaded and linked classes, and method profiles from a training run. A cache halves the
+ * CPU time that a node needs to start.
+ *
+ * <p>The JVM ignores a cache that another JVM made. However, JDK 25 uses cached classes even if
+ * their jar has changed after the training run (JDK-8377932). Therefore a <em>stamp</em>, which is
+ * a checksum of the jars and the JDK's version, is stored next to the caches. Nodes start without
+ * caches if the current stamp differs from the stored one. Only the script {@code bin/toyctl}
+ * computes stamps, because the script needs the stamp before any JVM runs.
  *
  * @param directory the directory of the caches
  * @param script the path of {@code bin/toyctl}
@@ -76,17 +79,20 @@ public record AotCaches(Path directory, Path script, List<String> jars, Use use)
     try {
       return Files.readString(stampFile(), UTF_8).equals(stamp());
     } catch (IOException _) {
-      // There are no caches, or a build is replacing the jars at this moment.
+      // There are no caches, or a build is currently replacing the jars.
       return false;
     }
   }
 
-  /** Whether the caches are current, and come from the long training under load. */
+  /**
+   * Returns whether the caches are current and were made by a training run under load. A training
+   * run without load is shorter, but its caches lack the method profiles of a busy store.
+   */
   public boolean haveProfiles() {
     return !Files.exists(directory.resolve(WITHOUT_PROFILES)) && areCurrent();
   }
 
-  /** Records which training has made the caches. */
+  /** Records whether the training run that made the caches ran under load. */
   public void markProfiles(boolean underLoad) throws IOException {
     if (underLoad) {
       Files.deleteIfExists(directory.resolve(WITHOUT_PROFILES));
@@ -99,12 +105,19 @@ public record AotCaches(Path directory, Path script, List<String> jars, Use use)
     return directory.resolve("stamp");
   }
 
-  /** Returns the present stamp, and gives the jars the modification time that all caches expect. */
+  /**
+   * Computes the stamp of the current jars and JDK. Also resets the modification times of the jars
+   * to one fixed time, because a JVM accepts a cache only if the jars have the same times as in the
+   * training run.
+   */
   public String stamp() throws IOException {
     return LauncherScript.ask(script, "cache-stamp", jars, "compute the stamp of the jars");
   }
 
-  /** Stores the {@linkplain #stamp() stamp} from the time when the training began. */
+  /**
+   * Stores the {@linkplain #stamp() stamp} next to the caches. The caller passes the stamp that it
+   * computed before the training run.
+   */
   public void writeStamp(String stamp) throws IOException {
     DurableFiles.replaceShared(stampFile(), stamp.getBytes(UTF_8));
   }
@@ -117,7 +130,8 @@ public record AotCaches(Path directory, Path script, List<String> jars, Use use)
   private static List<String> withCommonOptions(String option) {
     return List.of(
         option,
-        // JDK 25 would store machine code, and run it on a CPU that lacks its instructions.
+        // Without these two options, JDK 25 stores machine code in the cache, and may later run
+        // that code on a CPU that lacks some of its instructions.
         "-XX:+UnlockDiagnosticVMOptions",
         "-XX:-AOTAdapterCaching",
         // The JVM ignores a cache that it cannot use, so its warnings help nobody.
@@ -137,7 +151,8 @@ public record AotCaches(Path directory, Path script, List<String> jars, Use use)
   public void deleteWritten(List<String> names) throws IOException {
     for (String name : names) {
       Files.deleteIfExists(written(name));
-      // A JVM that is killed leaves the record from which it would have made the cache.
+      // A JVM that was killed during training leaves this intermediate file, from which it would
+      // have built the cache.
       Files.deleteIfExists(Path.of(written(name) + ".config"));
     }
   }

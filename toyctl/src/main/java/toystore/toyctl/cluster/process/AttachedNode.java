@@ -12,10 +12,16 @@ import toystore.toyctl.cluster.datadir.RunFiles;
 
 /** A node that runs in the terminal of this process, and ends with it. */
 public final class AttachedNode {
-  /** A node that needs longer is killed, which loses no acknowledged change. */
+  /**
+   * The time that a node gets to stop. A node that needs longer is killed, which loses no
+   * acknowledged change.
+   */
   private static final Duration STOP_TIME = Duration.ofSeconds(30);
 
-  /** The exit codes of a JVM that has stopped for a reason of its own, or at HUP, INT or TERM. */
+  /**
+   * The exit codes that do not mean a crash: the node has exited normally, or was stopped by
+   * SIGHUP, SIGINT or SIGTERM.
+   */
   private static final Set<Integer> ORDERLY = Set.of(0, 129, 130, 143);
 
   private static final int KILLED = 137;
@@ -30,7 +36,10 @@ public final class AttachedNode {
     this.stopper = stopper;
   }
 
-  /** The offset in the node's log at which the output of this process begins. */
+  /**
+   * Returns the offset in the node's log file at which the output of the node's current process
+   * begins.
+   */
   public long logStart() {
     return node.logStart();
   }
@@ -41,7 +50,8 @@ public final class AttachedNode {
 
   /**
    * Stops the node as {@code toyctl stop} does, so that no supervisor restarts it. If the node has
-   * crashed, logs that and keeps its run file, from which {@code status} tells of the crash.
+   * already crashed, this method only logs the crash. It then keeps the node's run file (toyctl's
+   * record of the process), so that {@code toyctl status} reports the crash.
    */
   public void stop() throws IOException, InterruptedException {
     Process process = node.process();
@@ -55,14 +65,18 @@ public final class AttachedNode {
       List<String> late = stopper.stop(List.of(name), false, Deadline.in(STOP_TIME)).stillRunning();
       stopper.stop(late, true, Deadline.in(STOP_TIME)).requireGone(true);
     }
-    // Without its run file, the node has got no signal. Process.destroy would close its input.
+    // If the run file is gone, the code above has sent no signal, so send SIGTERM here. Use the
+    // ProcessHandle, because Process.destroy would also close the node's standard input.
     process.toHandle().destroy();
     if (!process.waitFor(STOP_TIME.toMillis(), TimeUnit.MILLISECONDS)) {
       new StopResult(List.of(), List.of(name)).requireGone(false);
     }
   }
 
-  /** Throws an exception with the reason if the node, which has ended, was not stopped. */
+  /**
+   * Throws an exception with the reason if the node has crashed or was killed. Call this only after
+   * its process has ended.
+   */
   public void requireOrderlyEnd() {
     int code = node.process().exitValue();
     if (!ORDERLY.contains(code)) {

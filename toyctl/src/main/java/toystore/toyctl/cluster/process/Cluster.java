@@ -35,7 +35,11 @@ import toystore.toyctl.cluster.datadir.StartObstacles;
 import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.process.NodeLauncher.Mode;
 
-/** Starts and stops the processes of a store on this host, and waits until nodes are ready. */
+/**
+ * Starts and stops the processes of a store on this host, and waits until nodes are ready. Each
+ * started node has a <em>run file</em> ({@link RunFile}), through which later commands and the
+ * supervisor find its process.
+ */
 public final class Cluster {
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
@@ -80,7 +84,8 @@ public final class Cluster {
    * first waits until the node has ended. This method does not wait until the nodes are ready. If a
    * node cannot be started, this method stops the nodes that it has started.
    *
-   * @param catalog the file with the products of a new catalog, or null for the shipped file
+   * @param catalog the file with the products of a new catalog, or null for the distribution's
+   *     default file
    * @return the processes that this method started
    */
   public List<NodeProcess> launch(List<Node> nodes, @Nullable Path catalog, Deadline deadline)
@@ -132,15 +137,19 @@ public final class Cluster {
         process.logStart());
   }
 
-  /** Starts the nodes, except those that already run. Returns when all the nodes have caught up. */
+  /**
+   * Starts the nodes, except those that already run. Returns when all the nodes are ready and each
+   * replica has caught up with its leader.
+   */
   public List<ReadyNode> start(List<Node> nodes, Deadline deadline) throws InterruptedException {
     return awaitCaughtUp(nodes, launch(nodes, null, deadline), false, deadline);
   }
 
   /**
-   * Like {@link #start}, but does not wait until the replicas have caught up.
+   * Starts the nodes like {@link #start}, but does not wait until the replicas have caught up.
    *
-   * @param catalog the file with the products of a new catalog, or null for the shipped file
+   * @param catalog the file with the products of a new catalog, or null for the distribution's
+   *     default file
    */
   public void startUntilReady(List<Node> nodes, @Nullable Path catalog, Deadline deadline)
       throws InterruptedException {
@@ -148,8 +157,9 @@ public final class Cluster {
   }
 
   /**
-   * Like {@link #start}, for a user who starts a store node by node. Does not wait for a node that
-   * only waits for nodes of this host which nobody has started.
+   * Starts the nodes like {@link #start}, for a user who starts a store node by node. A node may be
+   * unable to become ready only because other nodes of this host have not been started yet. This
+   * method does not wait for such a node.
    */
   public List<ReadyNode> startPartOfStore(List<Node> nodes, Deadline deadline)
       throws InterruptedException {
@@ -159,7 +169,8 @@ public final class Cluster {
   /**
    * Starts a node in the terminal of this process, and returns before it is ready.
    *
-   * @param catalog the file with the products of a new catalog, or null for the shipped file
+   * @param catalog the file with the products of a new catalog, or null for the distribution's
+   *     default file
    */
   public AttachedNode attach(Node node, @Nullable Path catalog, Deadline deadline)
       throws InterruptedException {
@@ -186,8 +197,11 @@ public final class Cluster {
   }
 
   /**
-   * Stops nodes that run in vain: the supervisor keeps restarting them, or their group sells
-   * without them. Refuses any other node that runs. Nodes that shared their process start again.
+   * Stops nodes so that they can be healed. A node is stopped in two cases: it keeps crashing and
+   * the supervisor keeps restarting it, or it is the only replica of its group that serves no
+   * clients. Throws an exception if any other of the given nodes is running.
+   *
+   * <p>If a stopped node shared its process with other nodes, this method starts those nodes again.
    */
   public void stopForHeal(List<Node> nodes, Deadline deadline)
       throws IOException, InterruptedException {
@@ -278,9 +292,10 @@ public final class Cluster {
 
   /**
    * Makes this process the supervisor, and starts the nodes without waiting until they are ready.
-   * If an earlier supervisor was killed, for example by a power loss, the new one restarts the
-   * nodes that no user has stopped. This method then starts only those whose run files were
-   * emptied.
+   *
+   * <p>If an earlier supervisor was killed, for example by a power loss, the new supervisor will
+   * itself restart all nodes that no user has stopped. In that case this method starts only the
+   * nodes whose run file the power loss has left empty, because the supervisor skips those nodes.
    *
    * @param timeout the time limit of each step
    */
@@ -382,15 +397,19 @@ public final class Cluster {
     return stopper.stop(nodes, kill, deadline);
   }
 
-  /** Throws an exception if this node cannot stop without other nodes. */
+  /**
+   * Throws an exception if this node shares its process with other nodes, and so cannot stop alone.
+   */
   public void requireOwnProcess(Node node) {
     sharing.requireWhole(List.of(node.name()), "stop");
   }
 
   /**
-   * Divides nodes into the lists for {@link #restart(List, Duration, Duration, Consumer)}.
+   * Splits nodes into sets that must restart together, because they share a process now or will
+   * share one after the restart. Pass each set to {@link #restart(List, Duration, Duration,
+   * Consumer)}.
    *
-   * @throws ToyctlException if their restart would stop other nodes too
+   * @throws ToyctlException if restarting these nodes would stop other nodes too
    */
   public List<List<Node>> restartUnits(List<Node> nodes) {
     return sharing.forRestart(nodes);
@@ -398,9 +417,11 @@ public final class Cluster {
 
   /**
    * Stops nodes together and starts them again. A node that does not stop in time is killed, which
-   * loses no acknowledged change. Otherwise it would end later, and stay stopped.
+   * loses no acknowledged change. If it were not killed, it would end after this method has given
+   * up, and nobody would start it again.
    *
-   * @param progress receives a sentence before several nodes stop, and if one is killed
+   * @param progress receives a message before several nodes stop together, and for each node that
+   *     is killed
    */
   public List<ReadyNode> restart(
       List<Node> nodes, Duration stopTime, Duration startTime, Consumer<String> progress)
@@ -428,7 +449,8 @@ public final class Cluster {
         config.nodes(Role.FRONTEND).stream()
             .map(Node::name)
             .filter(name -> runs.read(name).isPresent())
-            // A shared process stops its front ends first by itself.
+            // Skip a front end that shares its process with other nodes. Such a process stops its
+            // front ends first by itself.
             .filter(name -> sharing.inProcessOf(name).size() == 1)
             .toList();
     StopResult first = stop(frontEnds, false, deadline);
@@ -439,8 +461,9 @@ public final class Cluster {
   }
 
   /**
-   * Does the same as {@link #stopAll}, and kills the processes if that fails: a node can hang, a
-   * hung supervisor can hold the lock, and on a read-only disk nobody can take the lock.
+   * Does the same as {@link #stopAll}, and kills the processes if that fails. It can fail because a
+   * node hangs, because a hung supervisor holds the lock of the data directory, or because the lock
+   * cannot be taken on a read-only disk.
    */
   public StopResult stopAllOrKill(Duration timeout) throws IOException, InterruptedException {
     List<String> running = withProcess();
@@ -452,7 +475,7 @@ public final class Cluster {
       runs.supervisor().flatMap(RunFile::process).ifPresent(ProcessHandle::destroyForcibly);
       kill(withProcess(), FailureText.reasonWithPath(e));
       StopResult unrecorded = NodeStopper.stopUnrecorded(data, true, Deadline.in(timeout));
-      // This deletes the run files.
+      // Call stopAll again to delete the run files of the killed processes.
       return new StopResult(running, stopAll(Deadline.in(timeout)).stillRunning()).and(unrecorded);
     }
   }

@@ -40,7 +40,11 @@ public final class DetachedProcess {
     return builder(all, log, environment).redirectInput(NULL_DEVICE.toFile()).start();
   }
 
-  /** Describes the same process, but in the terminal of this one and with a pipe as its input. */
+  /**
+   * Returns a builder for a process that appends its output to a log file. Unlike {@link #start},
+   * the builder leaves the process attached to the current terminal, with a pipe as its standard
+   * input.
+   */
   static ProcessBuilder builder(
       List<String> command, Path log, Consumer<Map<String, String>> environment) {
     ProcessBuilder builder =
@@ -62,11 +66,12 @@ public final class DetachedProcess {
 
   /**
    * Returns the words that must precede the command. They run the command through {@code setsid} or
-   * a shell, so that the new process survives a Ctrl-C and a hang-up of the terminal. Both programs
-   * then replace themselves with the JVM, so the started process and the JVM have the same pid.
-   * {@code setsid} forks only if it is the leader of a process group, and a child of a JVM never is
-   * such a leader. The shell first ignores the signals INT and HUP, and the JVM inherits this
-   * setting.
+   * a shell, so that the new process survives a Ctrl-C and a hang-up of the terminal. The shell
+   * achieves this by ignoring the signals INT and HUP, and the JVM inherits that setting.
+   *
+   * <p>Both programs replace themselves with the JVM, so the started process and the JVM have the
+   * same pid. {@code setsid} would fork only if it were the leader of a process group, and a child
+   * of a JVM never is such a leader.
    */
   public static List<String> detachPrefix() {
     return find("setsid", System.getenv("PATH"))
