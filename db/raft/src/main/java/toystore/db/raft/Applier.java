@@ -14,28 +14,32 @@ import toystore.db.log.ReplicatedState;
 import toystore.db.raft.core.LogEntry;
 
 /**
- * Applies each committed entry once, in the order of the log. The thread that commits an entry also
- * applies it, because waking another thread takes longer. If applying may block or take long, a
- * separate thread of this class applies it. So the threads that respond to other members do not
- * have to wait.
+ * Applies each committed entry to the state machine ({@link ReplicatedState}) once, in the order of
+ * the Raft log. The thread that commits an entry usually applies it too, because waking another
+ * thread would take longer. If applying may block or take long, this class's own thread applies the
+ * entry instead, so that the threads that respond to other members do not have to wait.
  *
- * <p>An entry passes these threads:
+ * <p>These threads handle an entry, in this order:
  *
  * <ol>
- *   <li>The submitting thread writes the entry to the leader's log, sends it if that cannot block,
- *       and syncs the file.
- *   <li>On a follower, the thread that reads the connection writes, syncs and responds.
- *   <li>On the leader, the thread that reads the response commits, applies, and wakes the
- *       submitter.
+ *   <li>The thread that submits the command writes the entry to the leader's log, sends it to the
+ *       followers if sending cannot block, and syncs the log file.
+ *   <li>On a follower, the thread that reads the leader's connection writes the entry, syncs the
+ *       log file and responds.
+ *   <li>On the leader, the thread that reads the response commits the entry, applies it, and wakes
+ *       the submitting thread.
  * </ol>
  *
- * <p>A member applies an entry only when it is committed and durable in its own log, so its data
- * are ahead of its log only after an install.
+ * <p>A member applies an entry only when the entry is committed and is durable in the member's own
+ * log. So the state machine can be ahead of the log only after the member has installed a state,
+ * that is, fetched data from another member instead of applying entries ({@link StateTransfer}).
  */
 final class Applier {
   /**
-   * More takes far longer than waking a thread. In code that is not compiled yet, a full batch can
-   * take longer than an election timeout.
+   * The maximum total size, in bytes, of the entries that a caller of {@link #applyCommitted}
+   * applies on its own thread. Applying more takes far longer than waking the applier's thread.
+   * Until the JIT compiler has compiled the code, applying a full batch of entries can take longer
+   * than an election timeout.
    */
   private static final long MAX_BYTES_OF_CALLER = 8 << 10;
 
@@ -52,7 +56,7 @@ final class Applier {
   /**
    * Creates an applier and starts its thread.
    *
-   * @param appliedIndex index of the last entry whose changes the state contains
+   * @param appliedIndex index of the last entry whose changes the state machine already contains
    */
   Applier(
       MemberState member,
@@ -72,7 +76,10 @@ final class Applier {
     return appliedIndex;
   }
 
-  /** Applies the committed entries. If that may block or take long, another thread does it. */
+  /**
+   * Applies the committed entries on the calling thread. If applying may block or take long, wakes
+   * the applier's own thread to apply them instead.
+   */
   void applyCommitted() {
     if (state.applyMayBlock() || !applyAtMost(MAX_BYTES_OF_CALLER)) {
       LockSupport.unpark(thread);
@@ -82,7 +89,8 @@ final class Applier {
   private void run() {
     try {
       applyAll();
-      // A wait inside applyAll can use up the wake-up from close. So check right before parking.
+      // Check the flag right before parking. close() unparks this thread, but a wait inside
+      // applyAll can consume that wake-up.
       while (!closed) {
         LockSupport.park(this);
         applyAll();
@@ -96,7 +104,10 @@ final class Applier {
     var _ = applyAtMost(Long.MAX_VALUE);
   }
 
-  /** Returns false if it has left entries because of their size. */
+  /**
+   * Applies committed entries up to a total size of {@code maxBytes}. Returns false if it stopped
+   * at this limit and left committed entries unapplied.
+   */
   private boolean applyAtMost(long maxBytes) {
     long bytes = 0;
     // If another thread is applying entries, return: that thread checks for new entries after it
@@ -107,8 +118,8 @@ final class Applier {
         && committed.contains(appliedIndex + 1)
         && applyLock.tryLock()) {
       try {
-        // Another thread may have closed the applier and its state before this thread took the
-        // lock.
+        // Another thread may have closed this applier and the state machine before this thread took
+        // the lock.
         if (closed) {
           return true;
         }
@@ -136,7 +147,8 @@ final class Applier {
   /** Applies an entry. If this fails, marks the member as failed and returns false. */
   private boolean apply(LogEntry entry) {
     Object result = null;
-    // A state that was installed after the entries were read may already contain this entry.
+    // Skip the entry if the state machine already contains it. This happens if a state was
+    // installed after the entry was read from the log.
     if (entry.index() > appliedIndex) {
       LogPosition position = new LogPosition(entry.term(), entry.index());
       try {
@@ -161,8 +173,8 @@ final class Applier {
   }
 
   /**
-   * Reports an applied entry to the {@link LeaderState} if this member leads. Returns the pending
-   * submission of the entry, or null if there is none.
+   * Reports an applied entry to the {@link LeaderState} if this member leads. Removes and returns
+   * the future on which the entry's submitter waits, or returns null if there is no such future.
    */
   private @Nullable CompletableFuture<ReplicatedLog.Applied> removeSubmission(long index) {
     return member.read(() -> {
@@ -185,14 +197,17 @@ final class Applier {
     appliedIndex = Math.max(appliedIndex, index);
   }
 
-  /** Skips the entries up to this index, because an installed state contains their changes. */
+  /**
+   * Skips the entries up to this index, because the state that was fetched from another member
+   * already contains their changes.
+   */
   void stateInstalled(long index) {
     advanceTo(index);
   }
 
   /**
    * Returns a future that completes once the entry at this index is applied on this member. The
-   * future fails if this applier is closed before.
+   * future fails if this applier is closed before it has applied the entry.
    */
   CompletableFuture<Void> whenApplied(long index) {
     if (index <= appliedIndex) {
@@ -215,10 +230,11 @@ final class Applier {
     }
   }
 
-  /** Applies the entries that are committed now, and applies no entry afterwards. */
+  /** Applies the entries that are already committed, and then stops applying entries. */
   void close() {
-    // If another thread is applying entries, wait for it: the caller may close the state when this
-    // method returns. That thread may have read the log before the last entries were committed.
+    // If another thread is applying entries, wait for it, because the caller may close the state
+    // machine as soon as this method returns. Then apply the remaining entries: the other thread
+    // may have read the log before the last entries were committed.
     applyLock.lock();
     try {
       applyAll();

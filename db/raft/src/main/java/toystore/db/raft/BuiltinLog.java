@@ -45,9 +45,9 @@ public final class BuiltinLog implements ReplicatedLog {
   /**
    * Starts this member, which takes part in elections from then on.
    *
-   * @param files the vote and the log that were found in the directory
-   * @throws LogStorageException if the log lacks entries that the state machine needs, or if the
-   *     files cannot be used
+   * @param files the vote and the log segments that were read from the directory
+   * @throws LogStorageException if the Raft log lacks entries that the state machine needs, or if
+   *     the files cannot be used
    */
   static BuiltinLog start(
       LogGroup group,
@@ -62,8 +62,9 @@ public final class BuiltinLog implements ReplicatedLog {
       VoteFile vote = new VoteFile(current);
       PersistentState persistent = files.persistent();
       if (recovered.term() > persistent.term()) {
-        // The state was fetched from a member that knew a later term. The vote file must know each
-        // term of the log. This member has not voted in this term.
+        // The state machine's data were fetched from a member that was in a later term. Store that
+        // term, because the term in the vote file must be at least as high as every term in the
+        // Raft log. This member has not voted in that term.
         persistent = new PersistentState(recovered.term(), null);
         vote.write(persistent);
       }

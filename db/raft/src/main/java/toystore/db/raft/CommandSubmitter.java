@@ -23,7 +23,10 @@ final class CommandSubmitter {
     this.applier = applier;
   }
 
-  /** See {@link ReplicatedLog#submit}. Returns once the entry is durable in this member's log. */
+  /**
+   * Implements {@link ReplicatedLog#submit}. Blocks until the entry is durable in this member's
+   * Raft log.
+   */
   CompletableFuture<ReplicatedLog.Applied> submit(byte[] command, long term) {
     LeaderState leader = member.leaderState();
     CompletableFuture<ReplicatedLog.Applied> submission;

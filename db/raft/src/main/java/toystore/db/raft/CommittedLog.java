@@ -6,7 +6,10 @@ import toystore.db.raft.core.LogEntry;
 import toystore.db.raft.core.Raft;
 import toystore.db.raft.log.RaftLog;
 
-/** The entries that this member may apply: they are committed, and durable in its own log. */
+/**
+ * The part of the Raft log that this member may apply: the entries that are committed and are also
+ * durable on this member's own disk.
+ */
 final class CommittedLog implements LogRetention.Segments {
   /** The maximum size of the entries that are read from the log at once, in bytes. */
   private static final int BATCH_BYTES = 256 << 10;
@@ -26,8 +29,9 @@ final class CommittedLog implements LogRetention.Segments {
   }
 
   /**
-   * Returns the next entries from this index on. Returns an empty list if there are none, or if an
-   * installed state already contains them.
+   * Returns the next batch of entries that may be applied, starting at this index. Returns an empty
+   * list if there are no such entries, or if the log starts after this index because the member has
+   * fetched the changes from another member instead.
    */
   List<LogEntry> entriesFrom(long index) {
     return member.read(() -> {

@@ -21,7 +21,10 @@ import toystore.db.raft.transport.RaftClient;
 final class ElectionCampaign {
   /** When the member may request pre-votes again. */
   enum NextAttempt {
-    /** The other members may not be listening yet, so the election timeout has not restarted. */
+    /**
+     * The member may retry soon. The other members may not be listening yet, so the election
+     * timeout was not restarted.
+     */
     SOON,
 
     AFTER_ELECTION_TIMEOUT
@@ -34,7 +37,7 @@ final class ElectionCampaign {
   private final long waitNanos;
   private final Patience patience;
 
-  /** The members that count in the current election. */
+  /** The members whose votes are counted in the current election. */
   private MemberList voters;
 
   ElectionCampaign(
@@ -49,11 +52,13 @@ final class ElectionCampaign {
   }
 
   /**
-   * Requests pre-votes, and runs an election only if a majority grants them. A hopeless election
-   * would raise the term unnecessarily.
+   * Requests pre-votes, and runs an election only if a majority grants them. An election that this
+   * member cannot win would raise the term unnecessarily.
    *
-   * @param othersMayBeStarting whether the other members may not listen yet
-   * @return {@link NextAttempt#SOON} if the others may be starting and none of them has responded
+   * @param othersMayBeStarting whether the other members may still be starting, and so may not be
+   *     listening yet
+   * @return {@link NextAttempt#SOON} if the other members may be starting and none of them has
+   *     responded
    */
   synchronized NextAttempt runWithPreVote(boolean othersMayBeStarting) {
     RequestVote preVote =
@@ -77,14 +82,14 @@ final class ElectionCampaign {
   }
 
   /**
-   * Runs an election at once, even if this member knows a leader. Call this method if the leader
-   * has asked for an election, or if the leader's process has ended.
+   * Runs an election at once, even if this member currently has a leader. Call this method if the
+   * leader has asked for an election, or if the leader's process has ended.
    */
   synchronized void runWithoutPreVote() {
     run(member.read(raft::term), true);
   }
 
-  /** Runs an election unless the term of this member is no longer {@code expectedTerm}. */
+  /** Runs an election if this member's term still equals {@code expectedTerm}. */
   private void run(long expectedTerm, boolean evenWithLeader) {
     RequestVote request = start(expectedTerm, evenWithLeader);
     if (request != null) {
@@ -122,8 +127,8 @@ final class ElectionCampaign {
   }
 
   /**
-   * Requests a vote from each other member. Returns when this member has a majority, when all
-   * requests are completed, or when the time is up.
+   * Requests a vote from each other member, and returns the responses. Stops waiting when this
+   * member has a majority, when all requests have completed, or when the timeout expires.
    */
   private List<RequestVoteResponse> requestVotes(RequestVote request) {
     List<Member> others =

@@ -35,12 +35,16 @@ final class ElectionTimer implements Closeable {
   private final Thread thread;
   private volatile boolean closed;
 
-  // Only the thread of the timer uses the fields below.
+  // Only the timer's thread uses the fields below. waitedAfterPause is true if the last check was
+  // skipped because this process had been paused.
 
   private boolean waitedAfterPause;
   private long knownTerm;
 
-  /** When the timer first saw the known term, or null if that is the term of the start. */
+  /**
+   * The time at which the timer first saw the term {@code knownTerm}. Null if the term has not
+   * changed since the member started.
+   */
   private @Nullable Long termSeenAt;
 
   /** Creates a timer that has not started. */
@@ -104,8 +108,9 @@ final class ElectionTimer implements Closeable {
   private long check(long lateNanos) {
     boolean processStoodStill = patience.isOverdue(lateNanos, stepDownNanos);
     patience.observeDelay(lateNanos);
-    // After a pause of this process, the messages of the others may only be unread. Pauses that
-    // follow each other must not put the decision off for ever.
+    // If this thread has woken late, the process was probably paused, and messages from the other
+    // members may have arrived but not been read yet. So skip this check and wait one more
+    // interval. Never skip twice in a row, or repeated pauses could delay the check forever.
     waitedAfterPause =
         lateNanos > Patience.HARMLESS_DELAY && !processStoodStill && !waitedAfterPause;
     if (waitedAfterPause) {
@@ -141,9 +146,11 @@ final class ElectionTimer implements Closeable {
   }
 
   /**
-   * How much longer a member waits, whose election timeout has passed, for a leader that may only
-   * be slow. The winner of an election gets the same time for its first message. A member that has
-   * just started has nobody to wait for.
+   * Returns how many more nanoseconds this member waits after its election timeout has passed, in
+   * case the leader is only slow. {@link Patience} supplies this extra time while machines are
+   * overloaded. The wait is measured from the leader's last message or from the last change of the
+   * term, whichever is later, so the winner of an election gets the same time to send its first
+   * message. A member that has seen neither event since it started does not wait.
    */
   private long patienceLeft(long now) {
     long sinceLeader = raft.nanosSinceLeaderContact(now);

@@ -16,10 +16,10 @@ import toystore.db.log.threads.Daemons;
 import toystore.db.raft.transport.RaftConnection;
 
 /**
- * Detects at once that the process of the leader has ended. The detector keeps a connection to the
- * port of the leader. If this connection ends and the port refuses the next connection, the process
- * has ended. If the host of the leader or the network fails, only the election timeout reveals the
- * failure.
+ * Detects at once that the leader's process has ended. The detector keeps a TCP connection open to
+ * the leader's port. If this connection ends and the port then refuses a new connection, the
+ * process has ended. The detector cannot see a failure of the leader's host or of the network: only
+ * the election timeout reveals those failures.
  */
 final class LeaderFailureDetector implements AutoCloseable {
   private static final int CONNECT_MS = 1_000;
@@ -40,7 +40,7 @@ final class LeaderFailureDetector implements AutoCloseable {
   }
 
   /**
-   * Watches this leader from now on, and no longer the previous one. If {@code leader} is null,
+   * Starts watching this leader, and stops watching the previous leader. If {@code leader} is null,
    * watches no member. Does not block.
    */
   synchronized void watch(@Nullable Member leader) {
@@ -87,7 +87,8 @@ final class LeaderFailureDetector implements AutoCloseable {
     private void run() throws InterruptedException {
       long pauseMs = 0;
       while (!ended) {
-        // A process that is ending may accept one more connection: retry soon, then less often.
+        // A process that is exiting may still accept one more connection. So reconnect quickly at
+        // first, and then back off.
         Thread.sleep(pauseMs);
         pauseMs = Math.clamp(2 * pauseMs, MIN_PAUSE_MS, MAX_PAUSE_MS);
         attempts.incrementAndGet();
@@ -107,8 +108,8 @@ final class LeaderFailureDetector implements AutoCloseable {
             onProcessEnd.accept(leader);
           }
         } catch (IOException _) {
-          // The connection was reset or not opened. The next attempt shows whether the process
-          // has ended.
+          // The connection was reset or could not be opened. The next attempt shows whether the
+          // process has ended.
         }
         if (System.nanoTime() - startedAt > TimeUnit.MILLISECONDS.toNanos(MAX_PAUSE_MS)) {
           pauseMs = 0;

@@ -22,9 +22,13 @@ import toystore.db.raft.replication.ReplicationSource;
 import toystore.db.raft.transport.RaftClient;
 
 /**
- * The state of a leader in one term: its replicators and its pending submissions. Each term has its
- * own object. After {@link #end}, the object ignores late responses, because they refer to a
- * different log.
+ * The state of a leader in one term: a replicator for each follower, and the pending submissions. A
+ * pending submission is the future of a submitted command whose entry is not applied yet.
+ *
+ * <p>Each term has its own object. After {@link #end}, the object ignores responses that arrive
+ * late, because they refer to the log of the ended term, which may have changed since.
+ *
+ * <p>In this class, "the lock of the member" is the lock in {@link MemberState}.
  */
 final class LeaderState implements ReplicationSource {
   private final MemberState member;
@@ -37,7 +41,10 @@ final class LeaderState implements ReplicationSource {
   private final ReadIndex readIndex;
   private final Function<Member, FollowerReplicator> newReplicator;
 
-  /** One for each follower. The list is replaced while the lock of the member is held. */
+  /**
+   * One replicator for each follower. The list is replaced only while the lock of the member is
+   * held.
+   */
   private volatile List<FollowerReplicator> replicators;
 
   // The fields below change only while the lock of the member is held.
@@ -75,8 +82,8 @@ final class LeaderState implements ReplicationSource {
   }
 
   /**
-   * Starts to send entries to new followers, and stops to send entries to removed ones. The lock of
-   * the member must be held.
+   * Starts replicating to followers that were added, and stops replicating to followers that were
+   * removed. The lock of the member must be held.
    */
   void followersChanged() {
     Map<String, FollowerReplicator> previous = new HashMap<>();
@@ -143,8 +150,8 @@ final class LeaderState implements ReplicationSource {
   }
 
   /**
-   * Fails all pending reads, and all pending submissions as indeterminate. The lock of the member
-   * must be held.
+   * Fails all pending reads. Also fails all pending submissions as indeterminate, which means that
+   * their entries may or may not be committed. The lock of the member must be held.
    */
   void failPending() {
     pending.failAll(notifier);
@@ -185,18 +192,20 @@ final class LeaderState implements ReplicationSource {
   }
 
   /**
-   * Sends entries that were appended to the log, and heartbeats if a read has started. Does not
-   * block.
+   * Sends newly appended entries to the followers. Also sends heartbeats if a linearizable read
+   * needs the followers to confirm this leader. Does not block.
    */
   void sendToFollowers() {
     replicators.forEach(FollowerReplicator::trySend);
   }
 
   /**
-   * Confirms that this member still leads. The lock of the member must not be held.
+   * Asks a majority to confirm that this member still leads, as a linearizable read requires. The
+   * lock of the member must not be held.
    *
-   * @return the commit index at the time of this call. The future fails if this leader is not
-   *     ready, or is deposed before a majority has confirmed it
+   * @return a future with the commit index at the time of this call. The future fails if this
+   *     leader is not ready ({@link #isReady}), or if it loses leadership before a majority has
+   *     confirmed it
    */
   CompletableFuture<Long> confirmCommitIndex() {
     CompletableFuture<Long> confirmed =
@@ -210,8 +219,8 @@ final class LeaderState implements ReplicationSource {
   }
 
   /**
-   * Returns the commit index for a read on a follower that is in the term of this leader. The lock
-   * of the member must not be held.
+   * Returns the commit index for a linearizable read on a follower. The result is valid only if the
+   * follower is in this leader's term. The lock of the member must not be held.
    */
   CompletableFuture<Long> commitIndexForFollower(String follower) {
     Long commitIndex =
@@ -226,7 +235,7 @@ final class LeaderState implements ReplicationSource {
     return CompletableFuture.completedFuture(commitIndex);
   }
 
-  /** Closes connections over which a response is overdue. */
+  /** Closes the connection to each follower whose response is overdue. */
   void closeOverdueConnections() {
     replicators.forEach(FollowerReplicator::closeIfOverdue);
   }

@@ -12,13 +12,16 @@ import toystore.db.raft.core.Raft;
 
 /**
  * Chooses the successor of a leader whose process has ended. The successor starts an election
- * without waiting for its election timeout. It is the member with the most up-to-date log among the
- * members that respond. If several logs are equally up to date, the highest id decides. The other
- * members can vote for the successor (Raft §5.4.1), so one election is usually enough. Random
- * timeouts are not needed to avoid split votes (§5.2).
+ * without waiting for its election timeout.
  *
- * <p>A wrong decision costs one more election, and never loses an entry. If no member starts an
- * election early, a member starts one after its election timeout.
+ * <p>The successor is the member with the most up-to-date Raft log among the members that respond.
+ * If several logs are equally up to date, the member with the highest id is chosen. The other
+ * members can therefore vote for the successor (Raft §5.4.1), so one election is usually enough.
+ * Because only the successor starts an election, no random timeout is needed to avoid split votes
+ * (§5.2).
+ *
+ * <p>A wrong choice costs one more election, and never loses an entry. If no member considers
+ * itself the successor, a normal election starts after the election timeout.
  */
 record LeaderSuccession(Member self, RaftNode node) {
   private static final System.Logger LOG = System.getLogger(LeaderSuccession.class.getName());
@@ -45,7 +48,7 @@ record LeaderSuccession(Member self, RaftNode node) {
       try {
         node.campaign().runWithoutPreVote();
       } catch (UncheckedIOException e) {
-        // The node has already reported the failure, and halts.
+        // This member has already reported the storage failure as fatal, so the process halts.
         LOG.log(
             Level.WARNING,
             "no early election after the process of " + leader.name() + " has ended",
@@ -81,8 +84,9 @@ record LeaderSuccession(Member self, RaftNode node) {
   }
 
   /**
-   * Returns the last log position of each member that responds. The requests are pre-votes, because
-   * each response to a pre-vote contains this position.
+   * Returns the last log position of each other member that responds. This method gets the
+   * positions by sending pre-vote requests, because each response to a pre-vote contains the
+   * voter's last log position.
    */
   private Map<Member, LogPosition> lastLogOfOthers(Member leader, List<Member> members) {
     Map<Member, LogPosition> lastLogs = new HashMap<>();

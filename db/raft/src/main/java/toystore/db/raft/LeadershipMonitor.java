@@ -19,9 +19,9 @@ import toystore.db.log.watch.CommitStallDetector;
 import toystore.db.raft.core.Raft;
 
 /**
- * Checks periodically whether this leader commits entries, and whether it should transfer
- * leadership to the member with the highest id. On a follower, each check makes the {@link
- * LeaderFailureDetector} watch the current leader.
+ * Runs the periodic checks of a member. On the leader, it checks that entries are still being
+ * committed, and whether leadership should be transferred to the member with the highest id. On a
+ * follower, it points the {@link LeaderFailureDetector} at the current leader.
  */
 final class LeadershipMonitor implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(LeadershipMonitor.class.getName());
@@ -29,8 +29,9 @@ final class LeadershipMonitor implements AutoCloseable {
   private static final long TRANSFER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * A follower keeps up only if it has responded within this time. A follower whose disk hangs
-   * tells its leader that it is alive, but does not respond.
+   * The time, in milliseconds, within which a follower must have responded to a request to be
+   * considered as keeping up. Being alive is not enough: a follower whose disk hangs still tells
+   * its leader that it is alive, but does not respond to requests.
    */
   private static final long MAX_SILENT_MS = 1_000;
 
@@ -44,7 +45,10 @@ final class LeadershipMonitor implements AutoCloseable {
   private final CommitStallDetector stallDetector;
   private final PeriodicTask timer = PeriodicTask.named("raft-watch");
 
-  /** The members that declined leadership when they were last asked, and have run since then. */
+  /**
+   * The names of the members that declined leadership when this leader last asked them. A name is
+   * removed when that member stops responding.
+   */
   private final Set<String> refused = new HashSet<>();
 
   private volatile @Nullable String transferObstacle;
@@ -108,7 +112,7 @@ final class LeadershipMonitor implements AutoCloseable {
   private void transferIfDue(GroupView view) throws IOException {
     boolean toAnyMember = node.servingAbility().givesLeadershipAway(System.nanoTime());
     List<Member> members = node.members();
-    // The lists of members are ordered by id.
+    // members() is sorted by ascending id, so this list starts with the highest id.
     List<Member> others = self.others(members).reversed();
     Member highest = toAnyMember && !others.isEmpty() ? others.getFirst() : members.getLast();
     List<Member> ready = others.stream().filter(other -> isReady(other, view)).toList();
@@ -152,7 +156,10 @@ final class LeadershipMonitor implements AutoCloseable {
             refused.contains(highest.name()));
   }
 
-  /** See {@link GroupContact#transferObstacle}. */
+  /**
+   * Returns why this leader has not transferred leadership, as a text for operators, or null. See
+   * {@link GroupContact#transferObstacle}.
+   */
   @Nullable String transferObstacle() {
     return transferObstacle;
   }

@@ -10,9 +10,11 @@ import toystore.db.raft.transport.CommitIndexResponse;
 import toystore.db.raft.transport.RaftClient;
 
 /**
- * The barrier before a linearizable read (Raft §8), on the leader or on a follower. The leader
- * confirms its commit index ({@link ReadIndex}). A follower asks the leader for the commit index.
- * The read then waits until this member has applied the entry at that index.
+ * Implements the barrier that precedes a linearizable read (Raft §8), on the leader or on a
+ * follower. The barrier first gets an up-to-date commit index. The leader uses its own commit
+ * index, after a majority has confirmed that it still leads ({@link ReadIndex}). A follower asks
+ * the leader for the commit index. The barrier then waits until this member has applied the entry
+ * at that index.
  */
 final class LinearizableReads {
   private static final long TIMEOUT_SECONDS = 30;
@@ -42,22 +44,26 @@ final class LinearizableReads {
   }
 
   /**
-   * Called when this member has learned of another leader. Later barriers do not wait for a call to
-   * the earlier leader, which may be down.
+   * Handles a change of the leader. Barriers that begin afterwards do not queue behind a running
+   * call to the previous leader, which may be down.
    */
   void leaderChanged() {
     leaderCalls = new LeaderCalls();
   }
 
   /**
-   * Calls the leader for the barriers on this follower, one call at a time. A barrier that begins
-   * during a call waits for the next call. All waiting barriers share this next call.
+   * Asks the leader for its commit index on behalf of the barriers on this follower, with one call
+   * at a time. A barrier that begins during a call waits for the next call. All waiting barriers
+   * share the result of that next call.
    */
   private final class LeaderCalls {
     private @Nullable CompletableFuture<Long> next;
     private boolean calling;
 
-    /** Returns the result of a call that begins after this method was called. */
+    /**
+     * Returns a future with the leader's commit index. The index comes from a call to the leader
+     * that begins after this method was invoked.
+     */
     synchronized CompletableFuture<Long> join() {
       CompletableFuture<Long> joined = next == null ? new CompletableFuture<>() : next;
       next = joined;
@@ -98,8 +104,9 @@ final class LinearizableReads {
       throw new IOException("no other leader is known");
     }
     CommitIndexResponse response = client.commitIndex(leader);
-    // The leader may count this member as one that has confirmed it. This is correct because this
-    // member was in the leader's term after the barrier began.
+    // The leader may count this member's request toward the majority that confirms its leadership.
+    // That is correct only if this member was in the leader's term after the barrier began, so
+    // compare the terms.
     if (!response.leads() || response.term() != view.term()) {
       throw new IOException(leader.name() + " no longer leads");
     }

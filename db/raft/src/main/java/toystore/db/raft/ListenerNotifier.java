@@ -8,9 +8,10 @@ import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogListener;
 
 /**
- * Calls the {@link LogListener}, and completes futures on which callers may have registered
- * actions. A separate thread makes these calls in order. This thread holds no lock of this package.
- * It ends when it is idle, and a later call starts a new thread.
+ * Runs callbacks on a separate thread, in order. The callbacks are the calls to the {@link
+ * LogListener}, and the completion of futures to which callers may have attached actions. The
+ * thread holds no lock of this package while it runs a callback. The thread ends when it is idle,
+ * and the next callback starts a new thread.
  */
 final class ListenerNotifier {
   private final LogListener listener;
@@ -45,12 +46,16 @@ final class ListenerNotifier {
     try {
       executor.execute(task);
     } catch (RejectedExecutionException e) {
-      // The member is closed, but a caller may still wait for the outcome of its submission.
+      // The executor is shut down because the member is closed. Run the task on this thread,
+      // because a caller may still be waiting for the outcome of a submitted command.
       task.run();
     }
   }
 
-  /** Reports a fatal error on a new thread, because earlier tasks may be slow. */
+  /**
+   * Reports a fatal error on a new thread, so that the report does not wait behind slow tasks in
+   * the queue.
+   */
   void fatal(String what, @Nullable Throwable cause) {
     try {
       Thread.ofPlatform().daemon().name("raft-fatal").start(() -> listener.fatal(what, cause));

@@ -26,21 +26,22 @@ import toystore.db.raft.log.RaftLog;
 import toystore.db.raft.log.VoteFile;
 
 /**
- * The protocol state of a member: its {@link Raft}, which a lock protects, and a {@link
+ * The protocol state of a member: its {@link Raft} object, which a lock protects, and a {@link
  * LeaderState} while the member leads. This class also records whether the member has failed or was
  * closed.
  *
- * <p>A thread holds the lock while it makes a decision or writes to the log. No thread holds the
- * lock while it syncs appended entries, sends messages or applies entries. A thread that holds this
- * lock takes no other lock of this package, except the lock of the log.
+ * <p>A <i>decision</i> is a call to the {@code Raft} object that may change it. A thread holds the
+ * lock while it makes a decision or writes to the Raft log. No thread holds the lock while it syncs
+ * appended entries, sends messages or applies entries. A thread that holds this lock takes no other
+ * lock of this package, except the lock of the Raft log.
  */
 final class MemberState {
   /**
-   * The effects of decisions on other parts of the member. The caller of these methods holds the
-   * lock, so they must not block.
+   * Callbacks that tell the other parts of the member about the effects of a decision. They are
+   * called with the lock held, so they must not block.
    */
   interface Effects {
-    /** Creates the state of a new leader. The caller starts this leader afterwards. */
+    /** Creates the state of a new leader. The caller then calls {@link LeaderState#start} on it. */
     LeaderState becomeLeader();
 
     void leaderChanged(String leader, long term);
@@ -58,7 +59,7 @@ final class MemberState {
   private final MessageGaps gaps;
   private final ReentrantLock lock = new ReentrantLock();
 
-  /** Not null while this member leads. */
+  /** The leader's state while this member leads, and null otherwise. */
   private volatile @Nullable LeaderState leaderState;
 
   private @Nullable String knownLeader;
@@ -112,8 +113,8 @@ final class MemberState {
   }
 
   /**
-   * A closed member must not use its files, because a new instance of the member may already use
-   * them.
+   * Throws if this member is closed. A closed member must not use its files, because a new instance
+   * of the member may already be using them.
    */
   private void requireOpen() {
     if (closed) {
@@ -121,7 +122,11 @@ final class MemberState {
     }
   }
 
-  /** Wants to know of each message between a leader and a follower. */
+  /**
+   * Returns the observer that measures the gaps between messages in order to detect slow machines.
+   * Callers must report to it each message that this member receives from its leader or, as the
+   * leader, from a follower.
+   */
   MessageGaps gaps() {
     return gaps;
   }
@@ -131,16 +136,17 @@ final class MemberState {
   }
 
   /**
-   * The Raft state machine. Call its methods only within {@link #decide}, {@link #update} or {@link
-   * #read}.
+   * Returns the Raft protocol object. Call its methods only within {@link #decide}, {@link #update}
+   * or {@link #read}, which hold the lock.
    */
   Raft raft() {
     return raft;
   }
 
   /**
-   * Makes a decision under the lock. If the decision changes the role or the leader, this method
-   * also handles the change.
+   * Runs a decision under the lock, and returns its result. If the decision has changed this
+   * member's role, the leader or the members of the group, this method also updates the {@link
+   * LeaderState} and calls the {@link Effects}.
    */
   <T extends @Nullable Object> T decide(Supplier<T> decision) {
     lock.lock();
@@ -210,7 +216,9 @@ final class MemberState {
   }
 
   @SuppressWarnings(
-      "ReferenceEquality") // each change creates a new list, and this check is frequent
+      // Comparing references is enough, because each change creates a new list. It is also cheap,
+      // which matters because this check runs after every decision.
+      "ReferenceEquality")
   private boolean haveMembersChanged() {
     return raft.members() != knownMembers;
   }
@@ -234,10 +242,11 @@ final class MemberState {
   }
 
   /**
-   * Appends a command to the log if this leader accepts it.
+   * Appends a command to the Raft log if this leader accepts it.
    *
-   * @return the submission, or null if this leader does not accept the command
-   * @throws UncheckedIOException if the log cannot be written, which makes this member fail
+   * @return a future that completes when the entry is applied, or null if this leader does not
+   *     accept the command
+   * @throws UncheckedIOException if the log cannot be written; this member is then marked as failed
    */
   @Nullable CompletableFuture<ReplicatedLog.Applied> propose(LeaderState leader, byte[] command) {
     lock.lock();
@@ -251,12 +260,18 @@ final class MemberState {
     }
   }
 
-  /** Marks this member as failed. A failed member acknowledges nothing more. */
+  /**
+   * Marks this member as failed, with the message and the cause of this exception. A failed member
+   * sends no further acknowledgements.
+   */
   void fail(UncheckedIOException e) {
     fail(String.valueOf(e.getMessage()), e.getCause());
   }
 
-  /** Marks this member as failed. A failed member acknowledges nothing more. */
+  /**
+   * Marks this member as failed, and reports the failure as fatal. A failed member sends no further
+   * acknowledgements.
+   */
   void fail(String what, @Nullable Throwable cause) {
     if (closed || !failed.compareAndSet(false, true)) {
       return;
@@ -282,8 +297,8 @@ final class MemberState {
   }
 
   /**
-   * Returns the Raft state machine. Call this method before a decision on which another member will
-   * rely.
+   * Checks that this member is still usable, and returns the Raft protocol object. Call this method
+   * before a decision on which another member will rely, such as a vote or an acknowledgement.
    *
    * @throws UncheckedIOException if this member is closed or has failed
    */
@@ -295,7 +310,10 @@ final class MemberState {
     return raft;
   }
 
-  /** The members that count for a majority, or none if this member does not know them. */
+  /**
+   * Returns the voting members of the group, or an empty list if this member does not know who they
+   * are.
+   */
   List<Member> members() {
     return read(() -> raft.members().members());
   }
@@ -336,7 +354,7 @@ final class MemberState {
   }
 
   /**
-   * Makes this member step down forever. Afterwards, this object cannot change the files of the
+   * Makes this member step down permanently. Afterwards, this object cannot change the files of the
    * member.
    */
   void close() {

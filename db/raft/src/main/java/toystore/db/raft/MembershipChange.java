@@ -30,7 +30,7 @@ final class MembershipChange implements GroupMembership {
   private final CommandSubmitter submitter;
   private final long roundNanos;
 
-  /** A thread holds this lock during a change. */
+  /** Held during a membership change, so that only one change runs at a time. */
   private final ReentrantLock changing = new ReentrantLock();
 
   MembershipChange(
@@ -85,12 +85,15 @@ final class MembershipChange implements GroupMembership {
         });
   }
 
-  /** One change, which ends before its deadline. */
+  /** One membership change. It must finish or fail by the given deadline. */
   private interface Change {
     void make(LeaderState leader, long deadline) throws IOException;
   }
 
-  /** Makes a change after the change that another thread makes now. */
+  /**
+   * Makes a membership change. If another thread is making a change, waits for that change to end
+   * first.
+   */
   private void change(Duration timeout, Change change) throws IOException {
     long deadline = System.nanoTime() + timeout.toNanos();
     try {
@@ -129,10 +132,12 @@ final class MembershipChange implements GroupMembership {
   }
 
   /**
-   * Waits until a new member has nearly all entries. Otherwise, the group could commit nothing
-   * while the new member catches up. In each round, the new member gets the entries that were in
-   * the log when the round began. It has caught up after a round that was shorter than an election
-   * timeout (thesis §4.2.1).
+   * Waits until a new member has nearly all entries. If the member were added earlier, the group
+   * might be unable to commit entries until the member has caught up.
+   *
+   * <p>The wait proceeds in rounds. A round ends when the new member has all entries that were in
+   * the leader's log when the round began. The member has caught up once a round takes less than an
+   * election timeout (thesis §4.2.1).
    */
   private void awaitCaughtUp(LeaderState leader, String name, long deadline) throws IOException {
     long roundStart;
@@ -155,8 +160,8 @@ final class MembershipChange implements GroupMembership {
   }
 
   /**
-   * Waits until a majority of the members that remain after a removal responds and has nearly all
-   * entries. Otherwise, the group could commit nothing after the removal.
+   * Waits until a majority of the members that will remain after a removal respond and have nearly
+   * all entries. Otherwise, the group might be unable to commit entries after the removal.
    */
   private void awaitMajority(LeaderState leader, String removed, List<Member> others, long deadline)
       throws IOException {
@@ -176,7 +181,8 @@ final class MembershipChange implements GroupMembership {
 
   private static void pause() throws IOException {
     LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
-    // An interrupted thread would no longer pause.
+    // Fail on an interrupt. parkNanos returns at once on an interrupted thread, so the caller's
+    // loop would spin.
     if (Thread.interrupted()) {
       throw interrupted(new InterruptedException());
     }
@@ -195,8 +201,9 @@ final class MembershipChange implements GroupMembership {
   }
 
   /**
-   * Commits an entry of this term. The present list of members is then committed too. Until then,
-   * another leader could remove the entry with this list from the log.
+   * Makes sure that the current member list is committed, by committing a no-op entry in this
+   * leader's term. That also commits the earlier entry that contains the list. Until then, another
+   * leader could remove that entry from the log.
    */
   private void commitPresentMembers(LeaderState leader, long deadline) throws IOException {
     CompletableFuture<ReplicatedLog.Applied> noOp = member.propose(leader, new byte[0]);

@@ -8,7 +8,10 @@ import org.jspecify.annotations.Nullable;
 import toystore.db.log.IndeterminateException;
 import toystore.db.log.ReplicatedLog;
 
-/** The submissions whose entries are in the leader's log but not applied yet. Not thread-safe. */
+/**
+ * The futures of submitted commands whose entries are in the leader's Raft log but are not applied
+ * yet. Each such future is called a submission. Not thread-safe.
+ */
 final class PendingSubmissions {
   private final Map<Long, CompletableFuture<ReplicatedLog.Applied>> byIndex = new HashMap<>();
 
@@ -23,7 +26,10 @@ final class PendingSubmissions {
     return byIndex.remove(index);
   }
 
-  /** Fails all submissions as indeterminate. */
+  /**
+   * Fails all submissions with an {@link IndeterminateException}, because their entries may or may
+   * not be committed.
+   */
   void failAll(ListenerNotifier notifier) {
     List<CompletableFuture<ReplicatedLog.Applied>> all = List.copyOf(byIndex.values());
     byIndex.clear();

@@ -54,8 +54,8 @@ final class RaftNode implements Closeable {
   private final LinearizableReads reads;
 
   /**
-   * A thread holds this lock from its first decision about a request with entries until the
-   * response is ready. This member therefore handles one such request at a time.
+   * Held while a thread handles an AppendEntries request, from the first check of the request until
+   * the response is ready. This member therefore handles one AppendEntries request at a time.
    */
   private final ReentrantLock appendLock = new ReentrantLock();
 
@@ -112,8 +112,10 @@ final class RaftNode implements Closeable {
   }
 
   /**
-   * A thread that writes holds the lock of the member, and a thread that syncs holds the lock for
-   * syncs.
+   * Lets the {@link HungDiskDetector} check whether this member's writes and syncs finish. A
+   * writing thread holds the lock in {@link MemberState}, and a syncing thread holds the sync lock
+   * of the {@link RaftLog}. So the writes and syncs in progress have finished once both locks can
+   * be taken.
    */
   private final class MemberWrites implements HungDiskDetector.LogWrites {
     @Override
@@ -182,7 +184,10 @@ final class RaftNode implements Closeable {
     return reads.barrier();
   }
 
-  /** Whether a follower accepts leadership. A follower that does not respond does not accept it. */
+  /**
+   * Asks a follower whether it would accept leadership. Returns false if the follower does not
+   * respond.
+   */
   boolean acceptsLeadership(Member follower) {
     try {
       return client.mayLead(follower);
@@ -208,7 +213,10 @@ final class RaftNode implements Closeable {
     return membershipChange;
   }
 
-  /** The members that count for a majority, or none if this member does not know them. */
+  /**
+   * Returns the voting members of the group, or an empty list if this member does not know who they
+   * are.
+   */
   List<Member> members() {
     return state.members();
   }
@@ -226,7 +234,7 @@ final class RaftNode implements Closeable {
     return campaign;
   }
 
-  /** Whether this member leads and accepts submissions. */
+  /** Returns whether this member leads and is ready to accept commands. */
   boolean leads() {
     return state.leads();
   }

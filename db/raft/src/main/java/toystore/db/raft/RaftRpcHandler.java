@@ -25,11 +25,18 @@ import toystore.db.raft.transport.InstallState;
 import toystore.db.raft.transport.RpcHandler;
 import toystore.db.raft.transport.TimeoutNow;
 
-/** Handles the requests of other members. A request can cause this member to install a state. */
+/**
+ * Handles the requests of other members. An {@link InstallState} request can make this member
+ * install a state: it then fetches the leader's data instead of applying log entries ({@link
+ * StateTransfer}).
+ */
 final class RaftRpcHandler implements RpcHandler {
   private static final System.Logger LOG = System.getLogger(RaftRpcHandler.class.getName());
 
-  /** How long a follower may wait for the leader's commit index. */
+  /**
+   * How long this leader waits for a majority to confirm its leadership when a follower has asked
+   * for the commit index.
+   */
   private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(1);
 
   private final MemberState member;
@@ -48,12 +55,16 @@ final class RaftRpcHandler implements RpcHandler {
   private final ReentrantLock appendLock;
 
   /**
-   * Informs the leader that this member is still writing the leader's entries. Null while this
-   * member writes no entries.
+   * A callback that tells the leader that this member is alive but still busy. It is set while this
+   * member writes the leader's entries, and is null otherwise.
    */
   private volatile @Nullable Runnable busyReport;
 
-  /** The same while the leader's connection is not read, because its thread applies entries. */
+  /**
+   * A callback like {@link #busyReport}. It is set while the thread that reads the leader's
+   * connection applies entries, because the leader's requests stay unread during that time. It is
+   * null otherwise.
+   */
   private volatile @Nullable Runnable applyingReport;
 
   RaftRpcHandler(
@@ -142,8 +153,8 @@ final class RaftRpcHandler implements RpcHandler {
   }
 
   /**
-   * Makes the member continue with the entry after this position. The caller has already durably
-   * replaced the state of this member by a state that ends at this position.
+   * Makes this member continue with the entry after this position. The caller has already installed
+   * a state: the state machine durably contains the changes of all entries up to this position.
    */
   void stateInstalled(LogPosition position) {
     appendLock.lock();
@@ -167,7 +178,10 @@ final class RaftRpcHandler implements RpcHandler {
         () -> member.requireUsable().handleRequestVote(request, System.nanoTime()));
   }
 
-  /** Whether this member follows the sender in this term. The lock of the member must be held. */
+  /**
+   * Returns whether {@code term} is this member's current term and the sender is its leader. The
+   * caller must hold the lock in {@link MemberState}.
+   */
   private boolean isFromLeader(String sender, long term) {
     return raft.term() == term && sender.equals(raft.leader());
   }

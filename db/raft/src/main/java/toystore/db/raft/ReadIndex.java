@@ -9,9 +9,12 @@ import toystore.db.raft.core.Raft;
 import toystore.db.raft.core.ReadRounds;
 
 /**
- * Confirms the commit index of a leader for linearizable reads, in one term. {@link ReadRounds}
- * explains why the commit index is then up to date. No confirmation relies on a clock, and none
- * commits an entry.
+ * Confirms a leader's commit index for linearizable reads, during one term. Each read starts a
+ * <i>round</i>, which ends when a majority of the group has responded to requests that the leader
+ * sent after the round started. {@link ReadRounds} explains why the commit index is then up to
+ * date. A confirmation neither relies on a clock nor commits an entry.
+ *
+ * <p>In this class, "the lock of the member" is the lock in {@link MemberState}.
  */
 final class ReadIndex {
   /**
@@ -23,7 +26,10 @@ final class ReadIndex {
 
   private final Raft raft;
 
-  /** Reads whose results are known. They are completed while no lock is held. */
+  /**
+   * The reads whose rounds have ended, but whose futures are not completed yet. {@link
+   * #completeConfirmed} completes the futures while no lock is held.
+   */
   private final Queue<Read> confirmed = new ConcurrentLinkedQueue<>();
 
   private volatile long latestRound;
@@ -33,18 +39,24 @@ final class ReadIndex {
   private final ReadRounds<Read> rounds;
   private long announcedCommitIndex = -1;
 
-  /** Creates the reads of a new leader with this name. */
+  /** Creates an instance without reads for a new leader with this name. */
   ReadIndex(Raft raft, String leader) {
     this.raft = raft;
     this.rounds = new ReadRounds<>(raft.members(), leader);
   }
 
-  /** Adapts to a changed list of members. The lock of the member must be held. */
+  /**
+   * Recomputes the required majority after the members of the group have changed. The lock of the
+   * member must be held.
+   */
   void membersChanged(String leader) {
     confirmed.addAll(rounds.membersChanged(raft.members(), leader));
   }
 
-  /** The latest round. Each follower must get a request that is sent after this round started. */
+  /**
+   * Returns the number of the latest round. Each follower must get a request that is sent after
+   * this round started.
+   */
   long latestRound() {
     return latestRound;
   }
@@ -53,7 +65,8 @@ final class ReadIndex {
    * Starts a read. The lock of the member must be held. The caller then sends requests to the
    * followers, and calls {@link #completeConfirmed}.
    *
-   * @return the commit index at the time of this call, once a majority has confirmed the leader
+   * @return a future that completes once a majority has confirmed the leader. Its value is the
+   *     commit index at the time of this call
    */
   CompletableFuture<Long> start() {
     Read read = new Read(raft.commitIndex(), new CompletableFuture<>());
@@ -68,9 +81,13 @@ final class ReadIndex {
   }
 
   /**
-   * Whether a follower that asks for the commit index can read without a round. If so, and if the
-   * followers may not know the commit index yet, starts a round. Otherwise, the read would have to
-   * wait for the next heartbeat. The lock of the member must be held.
+   * Returns whether a follower that asks for the commit index may get it without waiting for a
+   * round. That is so if the leader and this follower together are a majority.
+   *
+   * <p>If the result is true and the commit index has advanced since the last round started, this
+   * method starts a round anyway, so that the leader's next request carries the new commit index to
+   * the followers at once. Without that request, the follower's read would have to wait for the
+   * next heartbeat. The lock of the member must be held.
    */
   boolean announceTo(String follower) {
     if (!rounds.isMajorityWith(follower)) {

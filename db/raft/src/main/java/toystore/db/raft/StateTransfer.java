@@ -12,8 +12,11 @@ import toystore.db.raft.core.MemberHistory;
 import toystore.db.raft.transport.RaftClient;
 
 /**
- * Fetches the state from a leader whose log no longer holds the entries that this member needs.
- * This class makes one attempt at a time. It does not retry a failed attempt, because the leader
+ * Fetches the state machine's data from the leader, when the leader has deleted log entries that
+ * this member needs. This is called installing a state, and it takes the role of Raft's
+ * InstallSnapshot.
+ *
+ * <p>This class makes one attempt at a time. It does not retry a failed attempt, because the leader
  * repeats its {@code InstallState} request until this member has caught up.
  */
 final class StateTransfer implements Closeable {
@@ -31,8 +34,8 @@ final class StateTransfer implements Closeable {
   /**
    * Creates a transfer that has not started.
    *
-   * @param onInstalled called with the position of the new state, after this state has durably
-   *     replaced the old one
+   * @param onInstalled called once the fetched state is durable, with the position of the last
+   *     entry whose changes that state contains
    */
   StateTransfer(
       MemberState member,
@@ -64,8 +67,9 @@ final class StateTransfer implements Closeable {
   }
 
   /**
-   * Cancels the current transfer, unless it fetches the state of this leader. The state of an
-   * earlier leader may end before the log of the new leader begins.
+   * Cancels the running transfer, unless it fetches the state from this leader. A state from an
+   * earlier leader may be too old: entries could be missing between that state and the start of the
+   * new leader's log.
    */
   synchronized void cancelUnlessFrom(String leader) {
     Thread thread = running;
@@ -94,9 +98,12 @@ final class StateTransfer implements Closeable {
   }
 
   /**
-   * Asks the other members for the members of the group, if this member does not know them: it has
-   * installed a state, or it has joined a running group. Until another member answers, this member
-   * starts no election. This class asks after each transfer. Must also be called periodically.
+   * Asks the other members for the group's member list, if this member does not know the list. That
+   * is the case after this member has installed a state, or has joined a running group. Until
+   * another member answers, this member starts no election.
+   *
+   * <p>This class calls the method after each successful transfer. The owner of this object must
+   * also call it periodically.
    */
   void learnMembers() {
     LogPosition unknown = member.read(() -> member.raft().memberChanges().unknownMembersPosition());

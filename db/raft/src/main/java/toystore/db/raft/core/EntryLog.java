@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogPosition;
 
 /**
- * The log that {@link Raft} reads and changes. An appended entry counts as durable only after the
- * log was synced.
+ * The Raft log, as {@link Raft} reads and changes it. An appended entry is durable only after the
+ * log has been synced.
  */
 public interface EntryLog {
   /**
@@ -28,15 +28,20 @@ public interface EntryLog {
   void truncateFrom(long index);
 
   /**
-   * Removes all entries, and makes this position the base. An installed state contains the changes
-   * of all entries up to the base. A log that records members must first record that they are
-   * unknown ({@link MemberHistory#withUnknownAt}).
+   * Removes all entries, and makes this position the base. This method is called after the member
+   * has fetched data from another member that contain the changes of all entries up to the new
+   * base.
+   *
+   * <p>The skipped entries may have changed the members of the group. So an implementation that
+   * records member lists must first record that the list at the new base is unknown ({@link
+   * MemberHistory#withUnknownAt}).
    */
   void reset(LogPosition base);
 
   /**
-   * The members that were last recorded. They survive the removal of entries. Returns null if no
-   * members were ever recorded: then the settings name the members of the group.
+   * Returns the member lists that {@link #recordMembers} stored last. They are kept even when
+   * entries are removed from the log. Returns null if no lists were ever recorded; the group then
+   * consists of the members in the settings.
    */
   default @Nullable MemberHistory recordedMembers() {
     return null;

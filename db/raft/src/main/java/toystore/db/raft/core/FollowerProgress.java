@@ -6,8 +6,8 @@ import java.util.Map;
 import toystore.db.log.Member;
 
 /**
- * A leader's knowledge of its followers in one term: up to which index their logs match the log of
- * the leader, and when the leader last heard from each follower. Times are in nanoseconds.
+ * A leader's knowledge of its followers in one term: up to which index their logs match the
+ * leader's log, and when the leader last heard from each follower. Times are in nanoseconds.
  */
 public final class FollowerProgress {
   private static final class Follower {
@@ -15,7 +15,10 @@ public final class FollowerProgress {
     private long lastContact;
     private long lastResponse;
 
-    /** Whether the follower counts for a majority. A new member does not count at first. */
+    /**
+     * Whether the follower is a voting member, and so counts toward a majority. False for a new
+     * member that is still catching up.
+     */
     private boolean counts;
 
     private Follower(long now) {
@@ -26,12 +29,12 @@ public final class FollowerProgress {
 
   private final Map<String, Follower> followers = new HashMap<>();
 
-  /** The number of members that count, including the leader if it counts. */
+  /** The number of voting members, including the leader if {@link #leaderCounts} is true. */
   private int groupSize;
 
   /**
-   * Whether the leader counts. A leader that was removed from the group leads until this is
-   * committed.
+   * Whether the leader itself counts toward a majority. False for a leader that was removed from
+   * the group, which keeps leading until its removal is committed.
    */
   private boolean leaderCounts;
 
@@ -44,7 +47,10 @@ public final class FollowerProgress {
     membersChanged(membership, now);
   }
 
-  /** Adapts the followers to a changed list of members. */
+  /**
+   * Adds and removes followers to match a changed member list. Keeps the progress of the followers
+   * that remain.
+   */
   void membersChanged(Membership membership, long now) {
     Map<String, Follower> previous = Map.copyOf(followers);
     followers.clear();
@@ -100,8 +106,8 @@ public final class FollowerProgress {
   }
 
   /**
-   * The time since a follower last responded to a request. A follower whose disk hangs is alive,
-   * but does not respond.
+   * Returns the time since a follower last responded to a request. Calls to {@link #recordContact}
+   * do not reset this time, because a follower whose disk hangs is alive but does not respond.
    */
   public long nanosSinceResponse(String name, long now) {
     Follower follower = followers.get(name);
@@ -109,8 +115,8 @@ public final class FollowerProgress {
   }
 
   /**
-   * Whether a majority of the group was alive within the last {@code withinNanos}. The leader
-   * itself is alive.
+   * Returns whether the leader has heard from a majority of the group within the last {@code
+   * withinNanos}. The leader includes itself if it is a voting member.
    */
   public boolean heardFromMajority(long now, long withinNanos) {
     long heard =

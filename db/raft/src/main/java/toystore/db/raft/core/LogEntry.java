@@ -7,13 +7,14 @@ import org.jspecify.annotations.Nullable;
 import toystore.db.log.Checksum;
 
 /**
- * One entry of the log, in the encoding that files and messages use: a varint with the length of
- * the body, the body, and a four-byte CRC-32C of both. The leader that proposes an entry encodes it
- * once, with its checksum. Every reader verifies the checksum.
+ * One entry of the Raft log, in the encoding that both files and messages use. An encoded entry is
+ * called a record. It consists of a varint with the length of the body, the body, and a four-byte
+ * CRC-32C of the varint and the body. The leader that proposes an entry encodes it once, with its
+ * checksum. Every reader verifies the checksum.
  *
  * <p>The body consists of a kind (one byte), the term and the index (eight bytes each) and the
- * command. The first record of a segment file is not an entry: it is a header that contains the
- * position before the first entry.
+ * command. The first record of a segment file has the same encoding, but is not an entry: it is a
+ * header that contains the log position before the segment's first entry.
  *
  * @param encoded the whole record; callers must not modify it
  * @param commandStart offset of the command in {@code encoded}
@@ -54,13 +55,20 @@ public record LogEntry(long term, long index, byte[] encoded, int commandStart) 
     return encode(SEGMENT_HEADER, term, index, new byte[0]);
   }
 
-  /** Like {@link #segmentHeader(long, long)}, with the secret of the segment's sync marks. */
+  /**
+   * Like {@link #segmentHeader(long, long)}, but the header also stores the segment's secret. The
+   * secret is a random number that distinguishes the segment's real sync marks from similar bytes
+   * in a command (see {@code SyncMark}).
+   */
   public static LogEntry segmentHeader(long term, long index, long secret) {
     return encode(
         SEGMENT_HEADER, term, index, ByteBuffer.allocate(Long.BYTES).putLong(secret).array());
   }
 
-  /** Whether a record that begins with this byte is an entry. */
+  /**
+   * Returns whether a record whose body begins with this kind byte is an entry, rather than a
+   * segment header or a record of unknown kind.
+   */
   public static boolean isKindOfEntry(byte kind) {
     return kind == ENTRY || kind == MEMBER_LIST;
   }

@@ -8,8 +8,9 @@ final class LogMatching {
   private LogMatching() {}
 
   /**
-   * Whether a request names other entries than those that the follower knows to be committed. No
-   * leader of the current term sends such a request (§5.4.3).
+   * Returns whether the request conflicts with an entry that the follower knows to be committed, by
+   * giving another term for that entry's index. A correct leader of the current term never sends
+   * such a request (§5.4.3).
    */
   static boolean contradictsCommitted(EntryLog log, long commitIndex, AppendEntries request) {
     if (contradictsCommitted(
@@ -33,9 +34,10 @@ final class LogMatching {
   }
 
   /**
-   * Removes the follower's entries from the first one on that conflicts with the leader's entries.
+   * Finds the first entry in the follower's log that conflicts with the leader's entries, and
+   * removes that entry and all later entries.
    *
-   * @return the leader's entries that the log lacks now
+   * @return those of the leader's entries that the follower's log lacks after the removal
    */
   static List<LogEntry> removeConflictsAndFindMissing(
       EntryLog log, long commitIndex, List<LogEntry> entries) {
@@ -56,8 +58,9 @@ final class LogMatching {
   }
 
   /**
-   * Returns the index before all uncommitted entries of a conflicting term, so that the leader does
-   * not need to try these entries one by one.
+   * Returns the index at which the leader should retry after a conflict at {@code index}. The
+   * result skips back over all uncommitted entries that have the same term as the conflicting
+   * entry, so that the leader does not have to try these entries one by one.
    */
   static long lastIndexBeforeTermAt(EntryLog log, long commitIndex, long index) {
     long conflicting = log.termAt(index);

@@ -7,13 +7,16 @@ import toystore.db.log.LogPosition;
 import toystore.db.log.Member;
 
 /**
- * Changes the members of a group (Ongaro's thesis §4.1 to §4.3), and tells members that have missed
- * such changes who the members are. Like {@link Raft}, this class only makes decisions.
+ * Changes the members of a group (Ongaro's thesis §4.1 to §4.3), and supplies the member list to
+ * members that have missed such changes. Like {@link Raft}, this class only makes decisions: it
+ * sends no message and never waits.
  *
- * <p>A member that has installed a state may have missed changes, so it asks the others. Until it
- * knows the members, it votes but starts no election.
+ * <p>A member that has fetched data from another member instead of receiving log entries may have
+ * missed membership changes. So it asks the other members for the member list. Until it gets the
+ * list, it votes but starts no election.
  *
- * <p>A new member catches up before it counts, and a leader never removes itself.
+ * <p>A new member catches up with the Raft log before it becomes a voting member. A leader never
+ * removes itself.
  */
 public final class MemberChanges {
   private final Raft raft;
@@ -38,18 +41,19 @@ public final class MemberChanges {
   }
 
   /**
-   * Accepts the messages of a member that this member's log does not name yet. A member whose log
-   * lacks the last entries needs them from a leader that was added since.
+   * Makes this member accept messages from another member that is not in this member's lists yet.
+   * This is needed if this member's log is behind: the leader that must send the missing entries
+   * may itself have been added by one of these entries.
    */
   public void introduce(Member member) {
     membership.introduce(member);
   }
 
   /**
-   * Sends entries to a new member that does not count yet, so that it catches up before it is added
-   * (thesis §4.2.1). There is one such member at a time.
+   * Makes this leader send entries to a learner: a new member that does not vote yet. The learner
+   * can then catch up before it is added (thesis §4.2.1). There is at most one learner at a time.
    *
-   * @param learner the new member, or null to stop
+   * @param learner the new member, or null to stop sending entries to the current learner
    */
   public void replicateToLearner(@Nullable Member learner, long now) {
     membership.learner(learner);
@@ -57,10 +61,13 @@ public final class MemberChanges {
   }
 
   /**
-   * Returns why this leader must not propose these members now, or null if it may. Two majorities
-   * always have a common member if the lists differ by one member. Therefore, the previous change
-   * must be committed first. An entry of this term must also be committed: otherwise, an earlier
-   * leader may still commit a different change.
+   * Returns why this leader must not propose this member list now, or null if it may propose the
+   * list.
+   *
+   * <p>A majority of the old list and a majority of the new list always overlap if the lists differ
+   * by only one member. So a change may add or remove only one member, and the previous change must
+   * be committed first. The leader must also have committed an entry of its own term. Otherwise, an
+   * earlier leader could still commit a different change.
    */
   public @Nullable String refusalOfMembers(Collection<Member> members) {
     MemberList next = new MemberList(log.lastPosition(), List.copyOf(members));
@@ -79,8 +86,8 @@ public final class MemberChanges {
   }
 
   /**
-   * Appends an entry that changes the members. The new list counts at once, also for earlier
-   * entries.
+   * Appends an entry that changes the members. The new list takes effect at once, before it is
+   * committed. From then on, it also defines the majority that commits earlier entries.
    *
    * @throws IllegalStateException if {@link #refusalOfMembers} returns a reason
    */
@@ -93,8 +100,8 @@ public final class MemberChanges {
   }
 
   /**
-   * Appends a list of members without any check, so that a simulation can plant a mistake. A node
-   * calls {@link #proposeMembers}.
+   * Appends a member list without any safety check, so that a simulation can make an unsafe change
+   * on purpose. Production code calls {@link #proposeMembers} instead.
    */
   public LogEntry appendMembers(Collection<Member> members, long now) {
     LogEntry entry = Membership.entry(new LogPosition(raft.term(), log.lastIndex() + 1), members);
@@ -105,17 +112,20 @@ public final class MemberChanges {
   }
 
   /**
-   * The position as of which this member must learn the members of the group from another member.
-   * Null if it knows them.
+   * Returns the log position for which this member must ask another member for the member list.
+   * Returns null if this member already knows the list.
    */
   public @Nullable LogPosition unknownMembersPosition() {
     return membership.history().unknownPosition();
   }
 
   /**
-   * Returns the members as of a committed entry for another member, or null if they are not
-   * certain. If the log of this member contains the entry, then it also has all entries before it
-   * (Log Matching, Raft §5.3), even if this member does not know yet that they are committed.
+   * Answers another member's question for the member list that was in effect at a committed entry.
+   * Returns null if this member cannot be sure of that list.
+   *
+   * <p>This member can answer even if it does not know yet that the entry is committed, as long as
+   * its own log contains the entry. Its log then also matches in all earlier entries (Log Matching,
+   * Raft §5.3).
    */
   public @Nullable MemberHistory membersAsOf(LogPosition committed) {
     long index = committed.index();
@@ -127,9 +137,10 @@ public final class MemberChanges {
   }
 
   /**
-   * Handles the answer of another member to a question for the members.
+   * Stores the member lists that another member has returned from {@link #membersAsOf}.
    *
-   * @param unknown the position in the question
+   * @param unknown the position for which this member has asked; see {@link
+   *     #unknownMembersPosition}
    */
   public void membersLearned(LogPosition unknown, MemberHistory answer) {
     membership.learn(unknown, answer);

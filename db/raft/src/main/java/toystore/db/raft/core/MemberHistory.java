@@ -8,16 +8,23 @@ import toystore.db.log.LogPosition;
 import toystore.db.log.Member;
 
 /**
- * All lists of members in one log, the oldest first. The first list is the one with which the group
- * was created. It never changes, so it identifies the group.
+ * The member lists (Raft's configurations) that one member's Raft log has contained, oldest first.
+ * The first list contains the members with which the group was created. It never changes, so it
+ * identifies the group.
  *
- * <p>A member that has installed a state does not know the lists in the entries that it did not
- * get. Then the last list is an unknown one, until the member has asked its leader.
+ * <p>A member can skip log entries by installing a state, that is, by fetching data from another
+ * member. It then does not know the member lists in the skipped entries. An <i>unknown list</i>,
+ * which has no members, marks this gap. The unknown list is the last list until another member has
+ * supplied the real list.
  *
- * @param lists the lists, ordered by their positions; at least one
+ * @param lists the lists, ordered by their log positions; at least one
  */
 public record MemberHistory(List<MemberList> lists) {
-  /** Stands for the lists between the first one and the one that a member has asked for. */
+  /**
+   * The position of an unknown list that {@link #learn} inserts as a placeholder. Another member's
+   * answer contains only the first list and the requested list, so the lists between these two stay
+   * unknown.
+   */
   private static final LogPosition FIRST_ENTRY = new LogPosition(0, 0);
 
   public MemberHistory {
@@ -27,12 +34,15 @@ public record MemberHistory(List<MemberList> lists) {
     }
   }
 
-  /** The history of a new group. */
+  /** Returns the member history of a new group with these members. */
   public static MemberHistory of(Collection<Member> members) {
     return new MemberHistory(List.of(new MemberList(LogPosition.NONE, List.copyOf(members))));
   }
 
-  /** The history of a member that joins a running group. */
+  /**
+   * Returns a member history that has only an unknown list, for a member that joins a running
+   * group.
+   */
   public static MemberHistory unknown() {
     return of(List.of());
   }
@@ -42,7 +52,10 @@ public record MemberHistory(List<MemberList> lists) {
     return lists.getFirst();
   }
 
-  /** The list that counts: the last one in the log, even if its entry is not committed yet. */
+  /**
+   * Returns the list that is in effect: the last list in the log, even if its entry is not
+   * committed yet.
+   */
   public MemberList latest() {
     return lists.getLast();
   }
@@ -58,7 +71,9 @@ public record MemberHistory(List<MemberList> lists) {
     return new MemberHistory(appended);
   }
 
-  /** Removes the lists in the entry at this index and in all later entries. */
+  /**
+   * Returns this member history without the lists whose entries have this index or a higher index.
+   */
   MemberHistory truncateFrom(long index) {
     return latest().position().index() < Math.max(0, index)
         ? this
@@ -66,7 +81,10 @@ public record MemberHistory(List<MemberList> lists) {
             lists.stream().filter(list -> list.position().index() < Math.max(0, index)).toList());
   }
 
-  /** Removes the lists whose entries a crash has removed from the end of the log. */
+  /**
+   * Returns this member history without the lists whose entries are missing from the log. A crash
+   * can remove such entries from the end of the log.
+   */
   MemberHistory agreeingWith(EntryLog log) {
     for (MemberList list : lists) {
       LogPosition position = list.position();
@@ -80,16 +98,18 @@ public record MemberHistory(List<MemberList> lists) {
   }
 
   /**
-   * Records that the log now begins after this position, because a state was installed. The
-   * installed state may contain changes of the list that this member has never seen.
+   * Returns this member history with an unknown list at this position, in place of any lists from
+   * this position on. Call this method when the log restarts after this position because a state
+   * was installed. The skipped entries may contain membership changes that this member has never
+   * seen.
    */
   public MemberHistory withUnknownAt(LogPosition position) {
     return truncateFrom(position.index()).append(new MemberList(position, List.of()));
   }
 
   /**
-   * The position of the entry as of which this member must learn the list, or null if there is
-   * none.
+   * Returns the log position for which this member must ask another member for the member list.
+   * Returns null if both the first list and the last list are known.
    */
   @Nullable LogPosition unknownPosition() {
     return latest().isKnown() && initial().isKnown() ? null : unknownList().position();
@@ -100,17 +120,18 @@ public record MemberHistory(List<MemberList> lists) {
   }
 
   /**
-   * Returns the first list, and the list that counts for a log which ends at this index. Returns
-   * null if this member does not know them. No entry comes before index 0, so the answer for the
-   * index -1 is always the first list.
+   * Returns the first list and the list that was in effect at this index. Returns null if this
+   * member does not know both lists. No entry comes before index 0, so the list in effect at index
+   * -1 is always the first list.
    */
   @Nullable MemberHistory asOf(long index) {
     MemberHistory past = truncateFrom(index + 1);
     List<MemberList> later = lists.subList(past.lists().size(), lists.size());
     if (index >= 0 && !later.stream().allMatch(MemberList::isKnown)) {
-      // A later list is unknown because this member has installed a state. The state may also
-      // contain changes of the members up to this index, which this member has never seen. Known
-      // lists in between prove nothing, because their entries may never have been committed.
+      // A later list is unknown, so this member has installed a state and skipped entries. The
+      // skipped entries may include membership changes at or before this index. Known lists between
+      // this index and the unknown list do not rule that out, because their entries may never have
+      // been committed.
       return null;
     }
     past = past.summary();
@@ -118,9 +139,11 @@ public record MemberHistory(List<MemberList> lists) {
   }
 
   /**
-   * Replaces the unknown lists.
+   * Returns a member history in which another member's answer replaces all lists up to and
+   * including the unknown list that this member has asked about. Later lists are kept.
    *
-   * @param answer what {@link #asOf} has returned on another member for {@link #unknownPosition}
+   * @param answer the result of {@link #asOf} on another member, for the index of this member's
+   *     {@link #unknownPosition}
    */
   MemberHistory learn(MemberHistory answer) {
     List<MemberList> learned = new ArrayList<>(answer.lists());

@@ -9,15 +9,18 @@ import toystore.db.log.LogPosition;
 import toystore.db.log.Member;
 
 /**
- * The members of a group, as an entry of the log lists them. Raft (§6) calls this a configuration.
+ * The members of a group, as an entry of the Raft log lists them. Raft (§6) calls this a
+ * configuration.
  *
- * <p>Two lists name the same members if the names and ids are equal. Addresses are settings: a list
- * contains the addresses that were known when the list was made, which are used only for members
- * that the settings do not name.
+ * <p>Two lists have the same members if the names and ids are equal. The addresses may differ,
+ * because a member normally takes addresses from its settings. A list stores the addresses that
+ * were known when the list was made, and they are used only for members that are missing from the
+ * settings.
  *
  * @param position the position of the entry that contains this list, or {@link LogPosition#NONE}
  *     for the list with which the group was created
- * @param members the members, ordered by id; empty if the list is not known
+ * @param members the members, ordered by id; empty if this list is a placeholder for a list that
+ *     the local member does not know
  */
 public record MemberList(LogPosition position, List<Member> members) {
   public MemberList {
@@ -46,17 +49,16 @@ public record MemberList(LogPosition position, List<Member> members) {
     return !text.isEmpty();
   }
 
-  /** Whether the members are known. */
+  /** Returns whether this list has members. An empty list is a placeholder for an unknown list. */
   public boolean isKnown() {
     return !members.isEmpty();
   }
 
-  /** The number of members. */
   public int size() {
     return members.size();
   }
 
-  /** Whether the list names this member. */
+  /** Returns whether the list contains a member with this name. */
   public boolean contains(String name) {
     for (Member member : members) {
       if (member.name().equals(name)) {
@@ -66,12 +68,15 @@ public record MemberList(LogPosition position, List<Member> members) {
     return false;
   }
 
-  /** Whether both lists name the same members. */
+  /** Returns whether both lists contain the same names and ids. Ignores the addresses. */
   public boolean hasSameMembers(MemberList other) {
     return countMissingIn(other) == 0 && other.countMissingIn(this) == 0;
   }
 
-  /** Whether a group with this list may change to the other list in one step (thesis §4.1). */
+  /**
+   * Returns whether the two lists differ by exactly one added or removed member. Only then may a
+   * group change from one list to the other in a single step (Ongaro's thesis §4.1).
+   */
   boolean differsByOneMember(MemberList other) {
     return countMissingIn(other) + other.countMissingIn(this) == 1;
   }
@@ -91,7 +96,7 @@ public record MemberList(LogPosition position, List<Member> members) {
         .collect(Collectors.joining(", "));
   }
 
-  /** Returns the members without this one. */
+  /** Returns all members except {@code self}. */
   public Collection<Member> others(Member self) {
     return self.others(members);
   }

@@ -36,7 +36,7 @@ public final class MemberListCodec {
     text.setCharAt(text.length() - 1, '\n');
   }
 
-  /** Returns the entry that contains this list. */
+  /** Encodes this list as a Raft log entry at the list's position. */
   static LogEntry write(MemberList list) {
     return LogEntry.ofMembers(
         list.position().term(),
@@ -45,9 +45,10 @@ public final class MemberListCodec {
   }
 
   /**
-   * Returns the list in an entry.
+   * Decodes the member list that a Raft log entry contains.
    *
-   * @throws IOException if the entry does not contain one list with at least one member
+   * @throws IOException unless the entry contains exactly one list, which has at least one member
+   *     and the position of the entry
    */
   public static MemberList read(LogEntry entry) throws IOException {
     List<MemberList> lists = decode(new String(entry.command(), UTF_8)).lists();

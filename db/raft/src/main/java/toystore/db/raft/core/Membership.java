@@ -12,9 +12,10 @@ import toystore.db.log.LogPosition;
 import toystore.db.log.Member;
 
 /**
- * What one member knows about the members of its group. The last list in the log counts, even if
- * its entry is not committed yet (Ongaro's thesis §4.1). If this entry is removed from the log, the
- * list before it counts again. Each change of the list is durable before the log changes.
+ * One member's knowledge of who belongs to its group. The last member list in the Raft log is in
+ * effect, even if its entry is not committed yet (Ongaro's thesis §4.1). If this entry is removed
+ * from the log, the previous list takes effect again. This class stores each changed list durably
+ * before the list's entry is appended to the log.
  */
 final class Membership {
   private final Member self;
@@ -27,14 +28,17 @@ final class Membership {
   private MemberList current;
   private boolean includesSelf;
 
-  /** A new member that receives entries, but does not count yet (thesis §4.2.1). */
+  /**
+   * A new member that receives entries but does not vote yet (thesis §4.2.1), or null if there is
+   * no such member.
+   */
   private @Nullable Member learner;
 
   /**
-   * Restores the lists from the log.
+   * Restores the member lists that are stored with the log.
    *
-   * @param settings the members that the settings name, with their addresses. If the log contains
-   *     no list, these members are the group
+   * @param settings the members from this node's settings, with their addresses. If no list is
+   *     stored with the log, the group consists of these members
    */
   Membership(Member self, Collection<Member> settings, EntryLog log) {
     this.self = self;
@@ -48,19 +52,25 @@ final class Membership {
       return;
     }
     this.history = withOwnList(recorded.agreeingWith(log));
-    // A former member may lead if the entry that removed it was never committed.
+    // Accept messages from the members of all lists, not only of the last list. A former member may
+    // become the leader if the entry that removed it was never committed.
     for (MemberList list : history.lists()) {
       list.others(self).forEach(member -> known.putIfAbsent(member.name(), member));
     }
     this.current = withKnownAddresses(history.latest());
     this.includesSelf = current.contains(self.name());
-    // Compares the lists, not the histories, whose generated equals is slow at its first call.
+    // Compare the lists rather than the MemberHistory records, because the generated equals method
+    // of a record is slow on its first call.
     if (!history.lists().equals(recorded.lists())) {
       log.recordMembers(history);
     }
   }
 
-  /** The only member of a group has seen every list, even if it has lost the end of its log. */
+  /**
+   * Drops an unknown (placeholder) list from the end of the recorded lists if the list before it
+   * contains only this member. The only member of a group cannot have missed a membership change,
+   * even if it has lost the end of its log.
+   */
   private MemberHistory withOwnList(MemberHistory recorded) {
     int count = recorded.lists().size();
     if (recorded.latest().isKnown() || count < 2) {
@@ -72,7 +82,10 @@ final class Membership {
         : recorded;
   }
 
-  /** Prefers the addresses in the settings, because a list may contain outdated ones. */
+  /**
+   * Returns the list with the addresses that this member already has, for example from its
+   * settings. These addresses take precedence, because the addresses in a list may be outdated.
+   */
   private MemberList withKnownAddresses(MemberList list) {
     list.others(self).forEach(member -> known.putIfAbsent(member.name(), member));
     List<Member> members =
@@ -80,7 +93,10 @@ final class Membership {
     return new MemberList(list.position(), members);
   }
 
-  /** The list that counts. It is empty if this member does not know it. */
+  /**
+   * Returns the member list that is in effect. The list is empty if this member does not know who
+   * the members are.
+   */
   MemberList current() {
     return current;
   }
@@ -95,7 +111,8 @@ final class Membership {
   }
 
   /**
-   * Accepts the messages of another member from now on. Its vote does not count more than before.
+   * Accepts the messages of another member from now on. This does not make that member a voting
+   * member.
    */
   void introduce(Member member) {
     if (!member.name().equals(self.name())) {
@@ -107,7 +124,7 @@ final class Membership {
     return known.values();
   }
 
-  /** Whether the current list names this member. */
+  /** Returns whether the current list contains this member. */
   boolean includesSelf() {
     return includesSelf;
   }
@@ -133,7 +150,10 @@ final class Membership {
     use(changed);
   }
 
-  /** A member that was removed may return with another address, which the settings do not know. */
+  /**
+   * Adopts the address from a new list for each member that was removed earlier and has been added
+   * again with another address. The settings do not contain that new address.
+   */
   private void adoptNewAddresses(MemberHistory changed) {
     Map<String, Member> listed = new HashMap<>();
     MemberList previous = changed.initial();
@@ -160,8 +180,8 @@ final class Membership {
   }
 
   /**
-   * Adapts the list to entries that will be appended next. They replace all entries from their
-   * first index on.
+   * Updates the member lists for entries that are about to be appended. Drops the lists at or after
+   * the index of the first of these entries, and adds the lists that these entries contain.
    */
   void beforeAppend(List<LogEntry> entries) {
     long firstIndex = entries.getFirst().index();
@@ -186,7 +206,10 @@ final class Membership {
     }
   }
 
-  /** Reads the list again after the log was emptied, because a state was installed. */
+  /**
+   * Reloads the member lists after the log was emptied. The log is emptied when this member has
+   * fetched data from another member instead of receiving entries.
+   */
   void afterReset() {
     MemberHistory recorded = log.recordedMembers();
     if (recorded != null) {
@@ -194,14 +217,17 @@ final class Membership {
     }
   }
 
-  /** Accepts the answer of another member; see {@link MemberHistory#learn}. */
+  /**
+   * Stores the member lists that another member has sent for the position {@code unknown}, if this
+   * member still needs the list at that position. See {@link MemberHistory#learn}.
+   */
   void learn(LogPosition unknown, MemberHistory answer) {
     if (unknown.equals(history.unknownPosition())) {
       change(history.learn(answer));
     }
   }
 
-  /** Creates the entry that changes the list. */
+  /** Creates the log entry that changes the group to these members. */
   static LogEntry entry(LogPosition position, Collection<Member> members) {
     return MemberListCodec.write(new MemberList(position, List.copyOf(members)));
   }

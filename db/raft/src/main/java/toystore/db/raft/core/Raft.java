@@ -8,18 +8,27 @@ import toystore.db.log.LogPosition;
 import toystore.db.log.Member;
 
 /**
- * The Raft state machine of one member (Ongaro & Ousterhout 2014). This class only makes decisions:
- * it sends no message, never waits and uses no thread. Requests are arguments and responses are
- * return values. The caller must make its calls one at a time. A term and a vote are durable when
- * the method that changed them returns. The caller must sync the log before it sends a response
- * that depends on the log.
+ * The Raft protocol of one member (Ongaro & Ousterhout 2014). This class only makes decisions: it
+ * sends no message, never waits and uses no thread. Requests are arguments and responses are return
+ * values. The caller must make its calls one at a time. A term and a vote are durable when the
+ * method that changed them returns. The caller must sync the log before it sends a response that
+ * depends on the log.
  *
- * <p>The members of the group change one at a time ({@link Membership}). This class goes beyond
- * figure 2 of the paper in four more points. It uses pre-votes (Ongaro's thesis §9.6). A member
- * that receives a pre-vote request and is the better candidate starts an election itself. A
- * rejected {@link AppendEntries} returns the index up to which the logs may still agree (§5.3, last
- * paragraphs). Instead of installing a snapshot (§7), a member fetches the state from another
- * member. {@code RaftProtocolTest} runs this class in simulations with delayed and lost messages,
+ * <p>This class goes beyond figure 2 of the paper in five ways:
+ *
+ * <ul>
+ *   <li>The members of the group can change, one at a time ({@link Membership}).
+ *   <li>An election begins with a pre-vote (Ongaro's thesis §9.6).
+ *   <li>A member that receives a pre-vote request starts an election itself if it is the better
+ *       candidate: its log is more up to date, or the logs end at the same position and its id is
+ *       higher.
+ *   <li>The rejection of an {@link AppendEntries} request contains the index up to which the logs
+ *       may still agree (§5.3, last paragraphs).
+ *   <li>There are no snapshots (§7). A member that needs deleted entries <i>installs a state</i>
+ *       instead: it fetches the state machine's data from another member.
+ * </ul>
+ *
+ * <p>{@code RaftProtocolTest} runs this class in simulations with delayed and lost messages,
  * crashes and irregular clocks.
  *
  * <p>Times are readings of a monotonic clock, in nanoseconds.
@@ -31,7 +40,7 @@ public final class Raft {
     LEADER
   }
 
-  /** Longer than any process runs, in nanoseconds. */
+  /** A duration in nanoseconds that is longer than any process runs. */
   private static final long NEVER = Long.MAX_VALUE / 2;
 
   private final Member self;
@@ -51,7 +60,7 @@ public final class Raft {
   private boolean lastElectionFailed;
   private long durableIndex;
 
-  /** State of a leader. */
+  /** The progress of the followers. Used only while this member leads. */
   private final FollowerProgress followers = new FollowerProgress();
 
   private final MemberChanges memberChanges;
@@ -60,13 +69,13 @@ public final class Raft {
   /**
    * Restores a member from its durable state.
    *
-   * @param members the members that the settings name. If the log records other members, those
-   *     count, and the settings only provide addresses
-   * @param storage a function that returns only when the given term and vote are durable
+   * @param members the members from this node's settings. If a member list is stored with the log,
+   *     that list defines the group, and the settings only provide addresses
+   * @param storage a function that stores a term and a vote, and returns only when they are durable
    * @param committed index of the last entry that the state machine contains; all entries up to it
    *     are committed
-   * @param electionDeadline the time at which the member starts an election if no leader contacts
-   *     it before
+   * @param electionDeadline the time at which the member starts an election unless a leader
+   *     contacts it first
    */
   public Raft(
       Member self,
@@ -120,8 +129,8 @@ public final class Raft {
   }
 
   /**
-   * The time at which this member starts an election if no leader contacts it before. A leader
-   * starts no election.
+   * Returns the time at which this member starts an election unless a leader contacts it first. A
+   * leader starts no election.
    */
   public long electionDeadline() {
     return electionDeadline;
@@ -150,7 +159,7 @@ public final class Raft {
 
   /**
    * Adopts the term of another member if that term is higher than the term of this member. This
-   * member then becomes a follower. Ignores a term that is not possible.
+   * member then becomes a follower. Ignores a term that is implausibly high ({@link TermLimit}).
    */
   public void observeTerm(long otherTerm, long now) {
     if (otherTerm > term && TermLimit.isPossible(term, otherTerm)) {
@@ -228,7 +237,8 @@ public final class Raft {
 
   public RequestVoteResponse handleRequestVote(RequestVote request, long now) {
     Member candidate = membership.other(request.candidate());
-    // A candidate that knows of an entry of a term can only win an election of a later term.
+    // Refuse an unknown candidate or an impossible request. A candidate's last entry is always from
+    // an earlier term than the term for which it requests votes.
     if (candidate == null
         || !TermLimit.isPossible(term, request.term())
         || request.lastLog().term() >= request.term()) {
@@ -283,8 +293,8 @@ public final class Raft {
   // Replication (§5.3)
 
   /**
-   * Appends a command to this leader's log. The leader counts its own copy of the entry after
-   * {@link #logSynced} has reported that the copy is durable.
+   * Appends a command to this leader's log. The leader's own copy of the entry counts toward a
+   * majority only after {@link #logSynced} has reported that the copy is durable.
    */
   public LogEntry propose(byte[] command) {
     if (role != Role.LEADER) {
@@ -323,8 +333,8 @@ public final class Raft {
       return new AppendEntriesResponse(term, false, log.lastIndex());
     }
     LogPosition prevLog = request.prevLog();
-    // A committed entry agrees with every leader's log (§5.4.3), even if this log no longer
-    // contains the entry.
+    // Check the previous entry only if it is not committed. A committed entry agrees with every
+    // leader's log (§5.4.3), and this log may already have deleted it.
     if (prevLog.index() > commitIndex) {
       if (prevLog.index() > log.lastIndex()) {
         return new AppendEntriesResponse(term, false, log.lastIndex());
@@ -347,10 +357,10 @@ public final class Raft {
   }
 
   /**
-   * Accepts the sender as the leader of its term. Returns false if this member already knows a
-   * higher term. Also returns false, and changes nothing, if the sender cannot be the leader of
-   * that term: it is not another member, the term is not possible, or another member leads in that
-   * term.
+   * Accepts the sender as the leader of its term, and returns true. Returns false if this member is
+   * already in a higher term. Also returns false, and changes nothing, if the sender cannot be the
+   * leader of that term: the sender is not another known member, the term is implausible ({@link
+   * TermLimit}), or another member leads in that term.
    */
   private boolean acceptLeader(String sender, long senderTerm, long now) {
     boolean otherLeads = senderTerm == term && leader != null && !leader.equals(sender);
@@ -371,11 +381,11 @@ public final class Raft {
   }
 
   /**
-   * Call this method after the log was synced, and send the response that it returns. A follower
-   * acknowledges only durable entries, and only while its term is that of the request. In a later
-   * term, a new leader may have removed these entries.
+   * Returns the final response to an AppendEntries request. Call this method after the log was
+   * synced. A follower acknowledges entries only if they are durable and the follower is still in
+   * the term of the request. In a later term, a new leader may already have removed these entries.
    *
-   * @param response what {@link #handleAppendEntries} returned for this request
+   * @param response the response that {@link #handleAppendEntries} returned for this request
    * @param syncedIndex index up to which this member's log is durable
    * @return the response to send
    */
@@ -395,7 +405,7 @@ public final class Raft {
   /**
    * Handles a leader's notice that its log begins at {@code firstIndex}.
    *
-   * @return whether this member needs entries before that index, and must therefore fetch a state
+   * @return whether this member needs entries before that index, and must therefore install a state
    */
   public boolean handleInstallState(String sender, long senderTerm, long firstIndex, long now) {
     return acceptLeader(sender, senderTerm, now) && commitIndex < firstIndex - 1;
@@ -412,8 +422,8 @@ public final class Raft {
       return;
     }
     if (position.term() > term) {
-      // The state can contain entries of a later leader than the one that this member knows. A
-      // member that did not adopt the later term could vote or append entries in an older term.
+      // The fetched state contains entries of a later term than this member's term, so adopt that
+      // term. Otherwise this member could vote or append entries in an older term.
       persistTermAndVote(position.term(), null);
       becomeFollower(null, now);
     }
@@ -422,7 +432,8 @@ public final class Raft {
       membership.afterReset();
       durableIndex = log.lastIndex();
       if (role == Role.CANDIDATE) {
-        // The votes were counted for an outdated list of members.
+        // Abandon the election, because its votes are counted against a member list that may be
+        // outdated.
         role = Role.FOLLOWER;
       }
     }
@@ -432,8 +443,9 @@ public final class Raft {
   /**
    * Handles a follower's response to this leader.
    *
-   * @return whether the response belongs to the current term of this leader, and is possible. This
-   *     leader ignores a response that acknowledges entries which it does not have
+   * @return true if the response was accepted. False if this member does not lead in the term of
+   *     the response, if the sender is not its follower, or if the response acknowledges entries
+   *     that this leader does not have
    */
   public boolean handleAppendEntriesResponse(
       String follower, AppendEntriesResponse response, long now) {
@@ -468,7 +480,10 @@ public final class Raft {
 
   // Members of the group
 
-  /** The members that count for a majority. The list is empty if this member does not know them. */
+  /**
+   * Returns the voting members of the group. The list is empty if this member does not know who
+   * they are.
+   */
   public MemberList members() {
     return membership.current();
   }
@@ -482,17 +497,23 @@ public final class Raft {
         && (membership.includesSelf() || membership.current().position().index() > commitIndex);
   }
 
-  /** The members to which this leader sends entries, including the learner. */
+  /**
+   * Returns the members to which this leader sends entries. They include the learner, if there is
+   * one: a new member that is catching up and does not vote yet.
+   */
   public List<Member> followers() {
     return membership.followers();
   }
 
-  /** Changes the members of the group, and answers other members that ask for them. */
+  /**
+   * Returns the object that changes the members of the group and answers other members' requests
+   * for the member list.
+   */
   public MemberChanges memberChanges() {
     return memberChanges;
   }
 
-  /** What this leader knows about its followers. */
+  /** Returns this leader's record of each follower's match index and last contact. */
   public FollowerProgress followerProgress() {
     return followers;
   }

@@ -10,35 +10,45 @@ import java.util.Map;
 
 /**
  * The reads for which a leader must confirm that it still leads (ReadIndex, Ongaro's thesis §6.4),
- * in one term of this leader. Each read starts a round. A round ends when a majority of the group,
- * including the leader, has responded to requests that were sent after the round started.
+ * during one term of this leader. Each read starts a numbered <i>round</i>. A round ends when a
+ * majority of the group, including the leader, has responded to requests that were sent after the
+ * round started.
  *
- * <p>A follower that responds in the leader's term has not voted in a later term yet. A leader of a
- * later term needs the vote of at least one of these members. So no such leader was elected before
- * the round started, and it has committed nothing by then. The leader must have committed an entry
- * of its own term before it starts the first round. Then its commit index covers all entries that
- * were committed before the round started.
+ * <p>When a round ends, the commit index from the start of the round is safe to read at, for these
+ * reasons:
  *
- * <p>A follower asks the leader for this index.
+ * <ol>
+ *   <li>A follower that responds in the leader's term has not voted in a later term yet.
+ *   <li>A leader of a later term needs the vote of at least one member of the responding majority.
+ *       So no later leader had been elected, or had committed an entry, when the round started.
+ *   <li>This leader must have committed an entry of its own term before it starts the first round.
+ *       So its commit index covers all entries that were committed before the round started.
+ * </ol>
  *
- * @param <R> what the caller needs to complete a read
+ * <p>For a read on a follower, the follower asks the leader for such a confirmed commit index.
+ *
+ * @param <R> the caller's object for one read, which this class returns when the read's round has
+ *     ended
  */
 public final class ReadRounds<R> {
   private record Waiting<R>(long round, R read) {}
 
   private int responsesNeeded;
 
-  /** The members that count. */
+  /** The voting members. Only their responses count toward a majority. */
   private MemberList members;
 
   private final Deque<Waiting<R>> waiting = new ArrayDeque<>();
 
-  /** For each follower, the latest round when the last request was sent that it has answered. */
+  /**
+   * For each follower, the highest round that the follower has confirmed. A response confirms the
+   * round that was the latest round when its request was sent, and all earlier rounds.
+   */
   private final Map<String, Long> answered = new HashMap<>();
 
   private long latest;
 
-  /** Creates the reads of a new leader in a group with these members. */
+  /** Creates an instance without reads for a new leader in a group with these members. */
   public ReadRounds(MemberList members, String leader) {
     this.members = members;
     this.responsesNeeded = responsesNeeded(members, leader);
@@ -61,8 +71,9 @@ public final class ReadRounds<R> {
   }
 
   /**
-   * Whether the leader and this follower are a majority. A read on the follower then needs no
-   * round: the follower was still in the leader's term when it asked for the commit index.
+   * Returns whether the leader and this follower together are a majority. A read on the follower
+   * then needs no round. The follower's request for the commit index is itself the confirmation,
+   * because the follower was still in the leader's term when it asked.
    */
   public boolean isMajorityWith(String follower) {
     return responsesNeeded <= 1 && members.contains(follower);
@@ -76,7 +87,8 @@ public final class ReadRounds<R> {
   /**
    * Starts a round for a read.
    *
-   * @return the read if its round has ended already, because the group has no followers
+   * @return a list with this read if the group has no followers, because the round then ends at
+   *     once; otherwise an empty list
    */
   public List<R> start(R read) {
     start();
@@ -84,7 +96,10 @@ public final class ReadRounds<R> {
     return responsesNeeded == 0 ? removeEnded() : List.of();
   }
 
-  /** The latest round. A request that is sent now counts for this round and all earlier ones. */
+  /**
+   * Returns the number of the latest round. The response to a request that is sent now confirms
+   * this round and all earlier rounds.
+   */
   public long latest() {
     return latest;
   }
@@ -97,7 +112,8 @@ public final class ReadRounds<R> {
    */
   public List<R> handleResponse(String follower, long round) {
     if (waiting.isEmpty() || !members.contains(follower)) {
-      // Each later read starts a later round, for which this response does not count.
+      // No read is waiting, or the sender is not a voting member. The response need not be stored:
+      // each later read starts a later round, which this response cannot confirm.
       return List.of();
     }
     answered.merge(follower, round, Math::max);

@@ -6,35 +6,45 @@ import toystore.db.log.LogListener;
 import toystore.db.log.ReplicatedLog;
 
 /**
- * Records whether the service on this member could serve clients if this member led. Decides from
- * this whether the member accepts leadership from another member, or gives leadership away.
+ * Records whether the service on this member could serve clients if this member led. From that,
+ * this class decides whether the member accepts leadership from another member, and whether it
+ * gives its own leadership away.
  *
- * <p>Both decisions require that the ability has not changed for some time. So if a failure affects
- * all members, leadership stays where it is, although the members do not notice the end of the
- * failure at the same moment. Times are in nanoseconds.
+ * <p>A reported change of the ability makes the member accept leadership or give it away only after
+ * the change has lasted for some time. This delay keeps leadership from moving after a failure that
+ * affects all members, although the members notice the end of that failure at slightly different
+ * times. Times are in nanoseconds.
  */
 public final class ServingAbility {
   /**
-   * A report of the service.
+   * The service's report of whether it can serve clients.
    *
-   * @param since the time of the first report with this content
+   * @param since the time at which the service first reported this value of {@code able}
    */
   private record Report(boolean able, long since) {}
 
   private final long requiredNanos;
   private final BooleanSupplier serves;
 
-  /** See {@link ReplicatedLog#setDeclinesLeadership}. */
+  /**
+   * Whether this member prefers that another member leads, even if this member could serve clients.
+   * See {@link ReplicatedLog#setDeclinesLeadership}.
+   */
   private boolean declines;
 
-  /** Null until the service reports for the first time that it cannot serve clients. */
+  /**
+   * The latest report. Null until the service reports for the first time that it cannot serve
+   * clients.
+   */
   private @Nullable Report last;
 
   /**
-   * Creates an instance for a service that can serve clients.
+   * Creates an instance that assumes that the service can serve clients.
    *
-   * @param requiredNanos how long the ability must not have changed, in nanoseconds
-   * @param serves see {@link LogListener#serves}
+   * @param requiredNanos how long a change of the ability must last before it can move leadership,
+   *     in nanoseconds
+   * @param serves returns whether the service answers clients right now; see {@link
+   *     LogListener#serves}
    */
   public ServingAbility(long requiredNanos, BooleanSupplier serves) {
     this.requiredNanos = requiredNanos;
