@@ -26,15 +26,17 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.process.Distribution;
 
 /**
- * Finds the command that the arguments name, and runs it.
+ * Finds the command that the arguments select, and runs it.
  *
- * @param parts the modules that have commands
+ * @param parts supplies the modules that contribute commands
  */
 public record CommandRunner(Supplier<List<AddOn>> parts) {
-  /** The commands that describe all other commands. */
+  /**
+   * The commands whose output describes all other commands. They need all commands to be set up.
+   */
   private static final Set<String> DESCRIBING = Set.of("help", "completion", "manual");
 
-  /** {@code toyctl} itself. */
+  /** The top-level command {@code toyctl}, of which all other commands are subcommands. */
   @Command(
       name = "toyctl",
       description = "Starts, operates, queries and tests the toy store.",
@@ -61,13 +63,16 @@ public record CommandRunner(Supplier<List<AddOn>> parts) {
   /** Runs one command with the output streams of this process, and returns its exit code. */
   int run(Supplier<Distribution> distribution, String... args) {
     if (List.of(args).contains("supervise")) {
-      // By default, Java starts processes through a helper program of the JDK, which refuses an
-      // older JVM after an update. Java reads this property at the first call of System.getenv.
+      // The supervisor runs for a long time, and the JDK may be updated meanwhile. By default, Java
+      // starts processes through a helper program of the JDK, and the updated helper refuses to
+      // work for an older JVM. FORK needs no helper. The property must be set this early, because
+      // Java reads it at the first call of System.getenv.
       System.setProperty("jdk.lang.Process.launchMechanism", "FORK");
     }
     StandardStream out = new StandardStream(FileDescriptor.out);
     StandardStream err = new StandardStream(FileDescriptor.err);
-    // If the user interrupts the command, the process ends as soon as this object is closed.
+    // After Ctrl-C, the process ends as soon as the Interruption is closed. So all output must be
+    // printed inside this block.
     try (Interruption interruption = new Interruption()) {
       PrintWriter errors = err.writer();
       Invocation invocation =
@@ -137,15 +142,19 @@ public record CommandRunner(Supplier<List<AddOn>> parts) {
     return CommandSetup.apply(commands, context, invocation);
   }
 
-  /** A command, with the subcommands of all modules in the order of its usage line. */
+  /**
+   * Creates a command with the subcommands that all modules contribute to it. The subcommands are
+   * sorted in the order in which the command's usage line lists them.
+   */
   private static CommandLine create(ListedCommand listed, List<AddOn> modules) {
     CommandLine command = new CommandLine(listed.type());
     String usage = command.getCommandSpec().usageMessage().synopsisSubcommandLabel();
     List<String> order = List.of(usage.split("[ (|)]+", -1));
     modules.stream()
         .flatMap(module -> module.subcommands(listed.name()).stream())
-        // JDK 25 crashes when it writes a reference to a constructor of Picocli to an AOT cache,
-        // because the class files of Picocli have an old version.
+        // Do not replace this lambda with CommandLine::new. JDK 25 crashes when it writes a
+        // reference to a Picocli constructor to an AOT cache, because Picocli's class files have an
+        // old version.
         .map(type -> new CommandLine(type))
         .sorted(Comparator.comparingInt(subcommand -> order.indexOf(subcommand.getCommandName())))
         .forEach(subcommand -> command.addSubcommand(subcommand));

@@ -23,7 +23,7 @@ public final class ToyctlMain {
 
   private static List<AddOn> parts() {
     List<AddOn> parts = new ArrayList<>(List.of(new CoreCommands()));
-    parts.addAll(AddOn.installed()); // sell, backup, deploy and lab
+    parts.addAll(AddOn.installed()); // The add-ons are sell, backup, deploy and lab.
     return parts;
   }
 }

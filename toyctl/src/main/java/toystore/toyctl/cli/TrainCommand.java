@@ -11,7 +11,10 @@ import toystore.toyctl.cli.training.AotCacheTraining;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.process.Distribution;
 
-/** {@code toyctl train}, which the build of the distribution runs. */
+/**
+ * {@code toyctl train}, which creates the JVM's ahead-of-time (AOT) caches. The build of the
+ * distribution runs this command.
+ */
 @Command(
     name = "train",
     description = {

@@ -34,8 +34,8 @@ final class VersionCommand extends ToyctlCommand {
     return ExitCode.OK;
   }
 
-  // Maven writes the version into a file of the jar. The version is unknown if the classes are not
-  // in a jar.
+  // Reads the version from a file that Maven puts into the jar. The version is "unbuilt" if the
+  // classes are not in a jar.
   private static Version version() throws IOException {
     Properties built = new Properties();
     try (InputStream in =

@@ -1,4 +1,7 @@
-/** The main class of {@code toyctl} and the core's commands. Each package below has one subject. */
+/**
+ * The main class of {@code toyctl} and the list of its core commands. Each subpackage covers one
+ * subject.
+ */
 @NullMarked
 package toystore.toyctl.cli;
 

@@ -19,10 +19,17 @@ public final class ExitCode {
 
   public static final int VERIFICATION_FAILED = 7;
 
-  /** Only {@code toyctl status} ends with this code. */
+  /**
+   * People can buy, but a node is not ready or has a different history. Only {@code toyctl status}
+   * ends with this code.
+   */
   public static final int DEGRADED = 10;
 
-  /** Nobody can buy. Only {@code status} and {@code up} end with this code. */
+  /**
+   * Nobody can buy. {@code toyctl status} ends with this code whenever a running store cannot sell.
+   * Other commands, such as {@code up} and {@code buy}, use it only if the store has stopped its
+   * sales after a rollback.
+   */
   public static final int NO_QUORUM = 11;
 
   private ExitCode() {}

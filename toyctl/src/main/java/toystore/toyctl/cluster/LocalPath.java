@@ -6,9 +6,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Recognises a text that is a valid path, but that a user has meant for another place. */
+/**
+ * Detects arguments that are valid local paths, but with which the user probably meant something
+ * else. Examples are {@code host:dir}, and a path with a {@code ~} that the shell did not expand.
+ */
 public final class LocalPath {
-  /** As for scp, a colon before the first slash ends a host. That of a time of day does not. */
+  /**
+   * Matches a path on another host: {@code host:path}, or a Windows network path that begins with
+   * two backslashes. As in scp, a colon before the first slash marks the end of a host name. The
+   * colon in a time of day, such as 12:30, is an exception.
+   */
   private static final Pattern REMOTE =
       Pattern.compile("(?s)(?![^/:@]*\\d\\d:\\d\\d)[^/]*:.*|\\\\\\\\.*");
 
@@ -16,7 +23,10 @@ public final class LocalPath {
 
   private LocalPath() {}
 
-  /** What is doubtful about a path, or null. */
+  /**
+   * Returns the reason why the text is probably not meant as a local path, or null if it looks like
+   * an ordinary path.
+   */
   public static @Nullable String doubt(String text) {
     if (text.startsWith("~") || text.startsWith("$")) {
       return "begins with " + text.charAt(0) + ", which no shell has expanded";
@@ -28,7 +38,10 @@ public final class LocalPath {
         : null;
   }
 
-  /** Why a path must not be created, and what helps, or null. One that exists stays usable. */
+  /**
+   * Returns an error message with advice if the path is suspicious (see {@link #doubt}), or null if
+   * it is acceptable. A path that already exists is always acceptable.
+   */
   public static @Nullable String refusal(String text) {
     String doubt = doubt(text);
     return doubt == null || Files.exists(Path.of(text))
@@ -40,7 +53,10 @@ public final class LocalPath {
             + "; give a whole path on this host or on a mounted share, or begin with ./ if you mean this name";
   }
 
-  /** Returns the path of a place for backups, unless it has a {@link #refusal}. */
+  /**
+   * Converts the value of an option to the path of a backup target. Throws a usage error if {@link
+   * #refusal} rejects the value.
+   */
   public static Path of(String option, String text) {
     String refusal = refusal(text);
     if (refusal != null) {

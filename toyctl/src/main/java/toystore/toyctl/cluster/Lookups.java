@@ -13,7 +13,10 @@ import toystore.protocol.api.Order;
 import toystore.protocol.api.Product;
 import toystore.toyctl.cluster.StoreErrors.Topic;
 
-/** Reads products and orders for a command, and says what is missing. */
+/**
+ * Reads products and orders for a command, and creates a helpful error if the product or order does
+ * not exist.
+ */
 public final class Lookups {
   private Lookups() {}
 
@@ -32,7 +35,10 @@ public final class Lookups {
         ExitCode.FAILED, kind + " " + which, kind + " not found", "toyctl " + kind + " list");
   }
 
-  /** Unlike {@link #fullOrder}, this does not wait for a leader to learn the cancelled units. */
+  /**
+   * Reads an order without waiting for an order leader. Unlike with {@link #fullOrder}, the number
+   * of cancelled units is therefore null while there is no leader.
+   */
   public static Order orderAtOnce(StoreCalls store, long number, Duration limit)
       throws InterruptedException {
     String path = ApiPaths.ORDERS + "/" + number + "?view=full";
@@ -44,7 +50,7 @@ public final class Lookups {
         limit);
   }
 
-  /** The names of the products that buyers are offered. */
+  /** Returns the names of the listed products, which are those that the store offers to buyers. */
   public static List<String> listedNames(ToyStore store) throws InterruptedException {
     return store.products().stream()
         .filter(product -> !Boolean.FALSE.equals(product.listed()))
@@ -75,7 +81,10 @@ public final class Lookups {
         similar == null ? "toyctl product list" : before + ShellWord.operand(similar) + after);
   }
 
-  /** The name of a product in a message. */
+  /**
+   * Formats a product name for a message. Control characters and stray invisible characters are
+   * replaced with Unicode escapes.
+   */
   public static String shown(String name) {
     return TextTable.printable(
         NameAppearance.hasStrayCharacter(name) ? NameAppearance.spelled(name) : name);

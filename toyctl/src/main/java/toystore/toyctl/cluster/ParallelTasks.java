@@ -11,21 +11,22 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import toystore.internal.text.FailureText;
 
-/** Runs a task for several keys in parallel. Each key has its own virtual thread. */
+/** Runs a task for each element of a list in parallel. Each element has its own virtual thread. */
 public final class ParallelTasks {
   private ParallelTasks() {}
 
-  /** Computes the result for one key. */
+  /** Computes the result for one element. */
   @FunctionalInterface
   public interface Task<K, V> {
     V apply(K key) throws Exception;
   }
 
   /**
-   * Runs the task for all keys and waits for all results. If the task fails for one key, this
-   * method interrupts the tasks of the other keys and rethrows the failure.
+   * Runs the task for all elements and waits for all results. If the task fails for one element,
+   * this method interrupts the other tasks and rethrows the failure. A checked exception other than
+   * an interrupt is wrapped in a {@link ToyctlException}.
    *
-   * @return the result of each key, in the order of the keys
+   * @return a map from each element to its result, in the order of the list
    */
   public static <K, V> Map<K, V> forEach(List<K> keys, Task<K, V> task)
       throws InterruptedException {
@@ -52,7 +53,10 @@ public final class ParallelTasks {
     }
   }
 
-  /** Waits for one task, and throws like {@link #forEach}. */
+  /**
+   * Waits for one task and returns its result. Rethrows a failure of the task in the same way as
+   * {@link #forEach}.
+   */
   public static <V> V resultOf(Future<V> task) throws InterruptedException {
     try {
       return task.get();

@@ -5,11 +5,18 @@ import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.api.Ticket;
 
-/** What helps a user whom a sale time, a queue or the state of a ticket has refused. */
+/**
+ * Provides details and suggested commands for a request that the store has refused because of a
+ * sale's opening or closing time, a queue, or the state of a ticket.
+ */
 final class RefusalHints {
   private RefusalHints() {}
 
-  /** Continues the store's message, whose times are in UTC. */
+  /**
+   * Returns the text to append to the store's error message: the ticket with its admissions, or the
+   * opening time of the sale. The text gives times in the given zone, because the store's message
+   * has them in UTC. Returns an empty string if there is nothing to add.
+   */
   static String addition(Refusal refusal, ZoneId zone) {
     if (refusal.ticket() != null) {
       String admissions = TicketText.admissions(refusal.ticket(), zone);
@@ -24,7 +31,10 @@ final class RefusalHints {
     return local.endsWith("Z") ? "" : ", which is " + local;
   }
 
-  /** A command that helps, or else the given one. */
+  /**
+   * Returns the command to suggest for this refusal, or {@code otherwise} if there is no specific
+   * suggestion.
+   */
   static String remedy(@Nullable Refusal refusal, String otherwise) {
     if (refusal == null) {
       return otherwise;

@@ -5,7 +5,10 @@ import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
-/** Counts the orders and records that a long command has read. Thread-safe. */
+/**
+ * Counts the orders and journal records that a long command has read, to show its progress.
+ * Thread-safe.
+ */
 public final class RowProgress {
   private final AtomicLong done = new AtomicLong();
   private volatile long all;
@@ -19,12 +22,19 @@ public final class RowProgress {
     done.addAndGet(rows);
   }
 
-  /** The progress of replicas that fill their H2 files in this directory, in other processes. */
+  /**
+   * Returns a progress text with the total size of the H2 files below this directory. It serves
+   * commands whose rows cannot be counted here, because replicas write them in other processes.
+   */
   public static String written(Path directory) {
     return (bytes(directory.toFile(), 3) >> 20) + " MiB of data so far";
   }
 
-  /** Unlike {@link java.nio.file.Files}, these calls pass over a file that has just been moved. */
+  /**
+   * Returns the total size of the H2 files at this path, down to the given depth. Uses {@link
+   * File}, whose methods ignore a file that has just been moved away, whereas {@link
+   * java.nio.file.Files} would throw.
+   */
   private static long bytes(File file, int depth) {
     File[] entries = depth == 0 ? null : file.listFiles();
     if (entries == null) {
@@ -33,7 +43,7 @@ public final class RowProgress {
     return Stream.of(entries).mapToLong(entry -> bytes(entry, depth - 1)).sum();
   }
 
-  /** The text for the line of progress. */
+  /** Returns the text for the progress line, such as "40 % done". */
   public String text() {
     return Math.min(100, 100 * done.get() / Math.max(1, all)) + " % done";
   }

@@ -18,7 +18,10 @@ public final class ShellWord {
     return quoted(path.toString());
   }
 
-  /** Like {@link #quoted(String)}, for the first operand, which must not look like an option. */
+  /**
+   * Quotes the first operand of a command like {@link #quoted(String)}. If the word begins with a
+   * hyphen, {@code --} is put before it, so that it is not mistaken for an option.
+   */
   public static String operand(String word) {
     return (word.startsWith("-") ? "-- " : "") + quoted(word);
   }

@@ -10,8 +10,12 @@ import toystore.internal.http.ShortOrder;
 import toystore.internal.http.ShortProduct;
 
 /**
- * Reads a short view with one request, and returns the result as a value. The load generator and
- * the checkers must see each attempt and each version, which the Java client hides.
+ * Reads a product or an order in its short view, the form that the API returns without {@code
+ * view=full}. Each method sends exactly one request, and returns a failure as a value instead of
+ * throwing.
+ *
+ * <p>The load generator and the consistency checkers need these methods. They must see every
+ * attempt and every product version, and the Java client hides both.
  */
 public final class ShortViews {
   private ShortViews() {}

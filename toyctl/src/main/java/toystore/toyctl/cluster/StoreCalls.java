@@ -16,7 +16,8 @@ import toystore.protocol.api.Refusal;
 import toystore.toyctl.cluster.StoreErrors.Topic;
 
 /**
- * Runs a command's calls of the Java client, and turns each failure into a {@link ToyctlException}.
+ * Calls the store's Java client on behalf of a command, and turns each failure into a {@link
+ * ToyctlException}.
  */
 public final class StoreCalls {
   private final Transport transport;
@@ -24,7 +25,10 @@ public final class StoreCalls {
   private final boolean repeatsReads;
 
   /**
-   * @param obstacle see {@link StoreErrors}
+   * Creates an instance that sends its requests through the given transport.
+   *
+   * @param obstacle supplies the reason why nobody can buy at present, or null. {@link StoreErrors}
+   *     adds this reason to the message about a temporary failure
    */
   public StoreCalls(Transport transport, Supplier<@Nullable String> obstacle) {
     this(transport, new StoreErrors(transport.frontEnds(), obstacle), false);
@@ -37,13 +41,17 @@ public final class StoreCalls {
   }
 
   /**
-   * Repeats reads like writes, so that a failover does not end a task with thousands of requests.
+   * Returns a copy whose {@link #call} and {@link #sales} retry failed reads until the time limit,
+   * as they do for writes. A failover then does not abort a task that sends thousands of requests.
    */
   public StoreCalls repeatingReads() {
     return new StoreCalls(transport, errors, true);
   }
 
-  /** The client, for a command that has its own messages. It does not wait for a store to start. */
+  /**
+   * Returns the plain Java client, for a command that reports failures itself. If no front end
+   * accepts a connection, this client fails at once instead of waiting for the store to start.
+   */
   public ToyStore client(Duration limit) {
     return new ToyStore(transport, limit, false);
   }
@@ -56,30 +64,39 @@ public final class StoreCalls {
     return errors;
   }
 
-  /** Requests of the Java client. */
+  /** A function that sends one or more requests with the Java client. */
   @FunctionalInterface
   public interface StoreCall<T> {
     T on(ToyStore store) throws InterruptedException;
   }
 
-  /** Requests about checkouts, refunds or the feed. */
+  /**
+   * A function that sends requests with the client's {@link Sales} API, which covers checkouts,
+   * refunds and the feed.
+   */
   @FunctionalInterface
   public interface SalesCall<T> {
     T on(Sales sales) throws InterruptedException;
   }
 
   /**
-   * Sends requests, each within the limit.
+   * Runs a function that uses the {@link Sales} API. The time limit applies to each request
+   * separately.
    *
-   * @param what begins with the name of the command
-   * @param howToRepeat what helps if a write has no answer; null for a read
+   * @param what the subject of an error message, such as "order 7". Its first word must be the name
+   *     of the command, because an error may suggest that command's help
+   * @param howToRepeat tells the user how to retry a write safely if it gets no answer; null for a
+   *     read
    */
   public <T> T sales(String what, @Nullable String howToRepeat, Duration limit, SalesCall<T> call)
       throws InterruptedException {
     return call(what, howToRepeat, limit, store -> call.on(store.sales()));
   }
 
-  /** Like {@link #sales}, with the whole client. */
+  /**
+   * Runs a function like {@link #sales}, with the same parameters, but passes it the whole {@link
+   * ToyStore} client.
+   */
   public <T> T call(String what, @Nullable String howToRepeat, Duration limit, StoreCall<T> call)
       throws InterruptedException {
     try {
@@ -121,7 +138,11 @@ public final class StoreCalls {
     }
   }
 
-  /** What a message adds to a refusal, with times in the store's zone. */
+  /**
+   * Returns the details to append to the store's message about a refusal: the ticket with its
+   * admissions, or the opening time of the sale. Times are in the store's zone. Returns an empty
+   * string if there are no details.
+   */
   public String addition(@Nullable Refusal refusal, Duration limit) throws InterruptedException {
     return refusal == null || (refusal.ticket() == null && refusal.opensAt() == null)
         ? ""
@@ -130,7 +151,10 @@ public final class StoreCalls {
             requireNonNullElse(ifKnown(limit, store -> store.sales().zone()), ZoneOffset.UTC));
   }
 
-  /** Reads what only adds to the output of a command. Null if the store cannot tell. */
+  /**
+   * Reads optional information, without which the command can still print its output. Returns null
+   * if the read fails.
+   */
   public <T> @Nullable T ifKnown(Duration limit, StoreCall<T> read) throws InterruptedException {
     try {
       return read.on(client(limit));
@@ -139,7 +163,9 @@ public final class StoreCalls {
     }
   }
 
-  /** Reads, with the hints of a topic. */
+  /**
+   * Runs a read. If the store refuses it, the topic determines which command the error suggests.
+   */
   public <T> T read(Topic topic, String what, Duration limit, StoreCall<T> read)
       throws InterruptedException {
     try {
@@ -149,7 +175,10 @@ public final class StoreCalls {
     }
   }
 
-  /** Like {@link #read}, for a view that the Java client does not offer. */
+  /**
+   * Sends a GET request to an API path, and handles failures like {@link #read}. Use it for a form
+   * of a resource that the Java client has no method for.
+   */
   public <T> T get(
       Topic topic, String what, String path, Transport.Decode<T> content, Duration limit)
       throws InterruptedException {

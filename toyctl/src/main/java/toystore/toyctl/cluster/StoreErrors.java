@@ -10,21 +10,28 @@ import toystore.internal.text.FailureText;
 import toystore.internal.time.Deadline;
 
 /**
- * Turns a failed request into the message, the hint and the exit code of a command.
+ * Turns a failed request into a command's error message, suggested command and exit code.
  *
  * @param frontEnds the addresses that the client has tried
- * @param obstacle says what the store lacks after it has not served a request, or returns null
+ * @param obstacle supplies the reason why nobody can buy at present, such as a missing leader, or
+ *     null if none is known. It is called only after a temporary failure
  */
 public record StoreErrors(List<String> frontEnds, Supplier<@Nullable String> obstacle) {
   static final int WRONG_ARGUMENT = 400;
   private static final int NOT_FOUND = 404;
 
-  /** What a request is about, and the commands that help if the store refuses it. */
+  /**
+   * The subject of a request. Each topic has three commands to suggest: for a missing item, for a
+   * conflict, and for an invalid argument.
+   */
   public enum Topic {
     PRODUCT("toyctl product list", "toyctl product list", "toyctl product --help"),
     POOL("toyctl pool list", "toyctl pool list", "toyctl pool --help"),
 
-    /** A pool cannot be retired while products use it. */
+    /**
+     * A request to retire a pool. The store refuses it while products use the pool, so the
+     * suggested command lists the products.
+     */
     RETIRING_POOL("toyctl product list", "toyctl product list", "toyctl pool --help"),
     ORDER("toyctl order list", "toyctl archive check", "toyctl --help"),
     PURCHASE("toyctl order list", "toyctl product list", "toyctl buy --help"),
@@ -50,19 +57,24 @@ public record StoreErrors(List<String> frontEnds, Supplier<@Nullable String> obs
     }
   }
 
-  /** Whether the store has stopped its sales. */
+  /**
+   * Returns whether the request failed because the store has stopped its sales after a rollback.
+   */
   public static boolean isStop(StoreResult.Failed<?> failed) {
     return failed instanceof StoreResult.Refused<?> refused
         && refused.status() == WentBack.REFUSAL.code()
         && WentBack.CODE.equals(refused.error().path("requested").stringValue(null));
   }
 
-  /** The error of a command that meets a store which has stopped its sales. */
+  /** Returns the error which says that the store has stopped its sales after a rollback. */
   public static ToyctlException stopped() {
     return new ToyctlException(ExitCode.NO_QUORUM, "nobody can buy", WentBack.WHY, "toyctl status");
   }
 
-  /** The error of a write that has got no answer, although the store may have received it. */
+  /**
+   * Returns the error for a write whose outcome is unknown: no answer arrived, but the store may
+   * have received the request.
+   */
   public ToyctlException undecided(
       String what, String write, StoreResult.Failed<?> last, Deadline deadline, String remedy) {
     String why = "no answer within " + deadline.inWords() + details(last);
@@ -70,7 +82,11 @@ public record StoreErrors(List<String> frontEnds, Supplier<@Nullable String> obs
         ExitCode.TIMED_OUT, what, why + "; the " + write + " may still happen", remedy);
   }
 
-  /** What follows the words "no answer". A mere timeout would only repeat them. */
+  /**
+   * Returns the text to append to the words "no answer" in a message: the cause of the failure, and
+   * the reason why nobody can buy. A plain timeout is left out as the cause, because it would only
+   * repeat those words.
+   */
   String details(StoreResult.Failed<?> failed) {
     boolean onlyTimedOut =
         failed instanceof StoreResult.Unanswered<?>(_, StoreResult.Reason reason, IOException cause)
@@ -79,18 +95,25 @@ public record StoreErrors(List<String> frontEnds, Supplier<@Nullable String> obs
     return (onlyTimedOut ? "" : " (" + ErrorText.reason(failed) + ")") + lack(failed);
   }
 
-  /** A semicolon and what the store lacks, or nothing. */
+  /**
+   * Returns a semicolon followed by the reason why nobody can buy. Returns an empty string if the
+   * failure is not temporary, or if no reason is known.
+   */
   private String lack(StoreResult.Failed<?> failed) {
     String lack = failed.temporary() ? obstacle.get() : null;
     return lack == null ? "" : "; " + lack;
   }
 
-  /** The error of a request that has had no effect. */
+  /** Returns the error for a failed request that has had no effect on the store. */
   public ToyctlException failure(Topic topic, String what, StoreResult.Failed<?> failed) {
     return failure(topic, what, failed, ExitCode.FAILED);
   }
 
-  /** Like {@link #failure(Topic, String, StoreResult.Failed)}, with the exit code of a refusal. */
+  /**
+   * Returns an error like {@link #failure(Topic, String, StoreResult.Failed)}, but uses {@code
+   * exitCode} if the store has refused the request. A refusal with status 400 is always a usage
+   * error.
+   */
   public ToyctlException failure(
       Topic topic, String what, StoreResult.Failed<?> failed, int exitCode) {
     return switch (failed) {

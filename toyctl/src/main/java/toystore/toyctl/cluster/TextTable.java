@@ -13,7 +13,7 @@ import toystore.internal.text.ProductName;
  * A table for terminals and HTML pages. Each column is as wide as its longest cell. Columns with
  * numbers are aligned to the right. A dash represents a null cell.
  *
- * <p>Picocli's class for tables would need a wrapper of the same length.
+ * <p>Picocli's table class is not used, because adapting it would take as much code as this class.
  */
 public final class TextTable {
   private final List<String> header;
@@ -87,7 +87,10 @@ public final class TextTable {
     return cell == null ? "-" : printable(cell.toString());
   }
 
-  /** Spells out the characters of a user's text that a terminal would take for commands. */
+  /**
+   * Replaces unprintable characters with Unicode escapes, so that a terminal does not interpret
+   * user-supplied text as control sequences.
+   */
   public static String printable(String text) {
     if (text.codePoints().noneMatch(ProductName::isUnprintable)) {
       return text;

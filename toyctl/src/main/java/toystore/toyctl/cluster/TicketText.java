@@ -8,21 +8,30 @@ import org.jspecify.annotations.Nullable;
 import toystore.productfile.TimeText;
 import toystore.protocol.api.Ticket;
 
-/** Tickets in words for people. */
+/** Formats tickets and their admissions as text for people. */
 public final class TicketText {
   private TicketText() {}
 
-  /** The code in groups of four, which are easier to read out and to type. */
+  /**
+   * Returns the ticket's code in groups of four characters, which are easier to read aloud and to
+   * type.
+   */
   public static String code(Ticket ticket) {
     return ticket.code().isEmpty() ? "-" : ticket.code().replaceAll(".{4}(?=.)", "$0-");
   }
 
-  /** Names a ticket without its code. */
+  /**
+   * Returns a description that identifies a ticket without showing its code, such as "ticket 2 of
+   * order 7".
+   */
   public static String name(Ticket ticket) {
     return "ticket " + ticket.unit() + " of order " + ticket.orderNumber();
   }
 
-  /** Where, when and by whom a ticket is admitted, or null if it is nowhere. */
+  /**
+   * Lists the door, the time and the admitting client of each admission of a ticket. Returns null
+   * if the ticket has not been admitted anywhere.
+   */
   public static @Nullable String admissions(Ticket ticket, ZoneId zone) {
     return ticket.admissions().isEmpty()
         ? null
@@ -40,7 +49,7 @@ public final class TicketText {
             + ")");
   }
 
-  /** A time of the API in a zone, in whole seconds. */
+  /** Formats a timestamp from the API in the given zone, truncated to whole seconds. */
   public static String local(String time, ZoneId zone) {
     return TimeText.format(
         Instant.parse(time).truncatedTo(ChronoUnit.SECONDS).toEpochMilli(), zone);

@@ -17,7 +17,10 @@ public final class ColumnsOption {
               + " import passes over that column.")
   private List<String> columns = new ArrayList<>();
 
-  /** The option for a command that a user can type, with a space before it; empty if not given. */
+  /**
+   * Returns this option as the user would type it, with a leading space, so that it can be appended
+   * to a suggested command. Returns an empty string if the option was not given.
+   */
   public String typed() {
     return columns.isEmpty() ? "" : " --columns " + ShellWord.quoted(String.join(",", columns));
   }

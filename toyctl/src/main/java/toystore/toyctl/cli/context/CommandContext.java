@@ -54,7 +54,10 @@ public final class CommandContext {
     return invocation.distribution().get();
   }
 
-  /** Ends the command early if the user presses Ctrl-C. */
+  /**
+   * Returns the object through which a command can end early and cleanly when the user presses
+   * Ctrl-C.
+   */
   public Interruption interruption() {
     return invocation.interruption();
   }

@@ -19,14 +19,20 @@ import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.ToyctlException;
 
 /**
- * Prints the output of a command in the requested format. If the user requests JSON, each line of
- * the standard error stream is a JSON object too.
+ * Prints the output of a command in the requested format. The formats "for people" are table and
+ * wide. The formats "for programs" are JSON, YAML and CSV.
+ *
+ * <p>If the user requests JSON, each line of the standard error stream is a JSON object too.
  */
 public final class CommandOutput {
-  /** Moves to the first line and deletes everything after it (ECMA-48). */
+  /**
+   * The escape sequence that moves the cursor to the first line and clears the screen (ECMA-48).
+   */
   private static final String CLEAR_SCREEN = "\u001b[H\u001b[J";
 
-  /** Without this mark, Excel does not take a file for UTF-8. */
+  /**
+   * The Unicode byte order mark. Excel reads a CSV file as UTF-8 only if the file begins with it.
+   */
   private static final char BYTE_ORDER_MARK = '\ufeff';
 
   private final GlobalOptions options;
@@ -56,7 +62,7 @@ public final class CommandOutput {
     return options.output == OutputFormat.SEMICOLON ? CsvForm.SEMICOLONS : CsvForm.COMMAS;
   }
 
-  /** Whether the format is one with text and tables. */
+  /** Returns whether the output format is table or wide. */
   public boolean isForPeople() {
     return options.output.isForPeople();
   }
@@ -82,7 +88,10 @@ public final class CommandOutput {
     }
   }
 
-  /** Sets a text that says what the command has done so far. The text is shown on a terminal. */
+  /**
+   * Sets the supplier of a text that says what the command has done so far. The progress line shows
+   * this text on a terminal.
+   */
   public void describeProgress(Supplier<String> done) {
     progressLine.describe(done);
   }
@@ -92,10 +101,12 @@ public final class CommandOutput {
   }
 
   /**
-   * Asks the user a question, if the command runs on a terminal.
+   * Asks the user a yes-or-no question, if the command runs on a terminal.
    *
-   * @param withoutQuestion a command that does the same without asking the question
-   * @return whether the user answered with yes; true if no user typed the command on a terminal
+   * @param withoutQuestion a command that does the same without asking. It is suggested if the
+   *     question cannot be asked
+   * @return whether the user answered yes. If the input is not a terminal, as in a script, nothing
+   *     is asked and the result is true
    * @throws ToyctlException if the input is a terminal but the output is not, so that the user
    *     would not see the question
    */
@@ -117,13 +128,14 @@ public final class CommandOutput {
     return answer != null && answer.strip().toLowerCase(Locale.ROOT).matches("y|yes");
   }
 
-  /** Whether {@link #confirm} reaches a person. */
+  /** Returns whether input and output are a terminal, so that {@link #confirm} can ask the user. */
   public boolean canAsk() {
     return ProgressLine.terminal() != null;
   }
 
   /**
-   * Asks the shell, because Java cannot test the input alone: it tests input and output together.
+   * Returns whether the standard input is a terminal. A shell performs the test, because Java can
+   * only test input and output together.
    */
   private static boolean isInputTerminal() throws IOException, InterruptedException {
     return new ProcessBuilder("/bin/sh", "-c", "test -t 0").inheritIO().start().waitFor() == 0;
@@ -162,7 +174,11 @@ public final class CommandOutput {
     }
   }
 
-  /** Like {@link #data}, for a text that suggests commands and shows no data of clients. */
+  /**
+   * Prints data like {@link #data}, and adds the options that select the user's store to each
+   * toyctl command that the text suggests. The text must not contain data that came from the
+   * store's clients, because this method could alter such data too.
+   */
   public void diagnosis(Object data, Supplier<String> text) {
     data(data, () -> withCommands(text.get()));
   }
@@ -179,7 +195,8 @@ public final class CommandOutput {
   }
 
   /**
-   * Like {@link #data}, for a list. Without rows, the columns of CSV are the fields of the type.
+   * Prints a list like {@link #data}. If the list is empty and the format is CSV, prints only a
+   * header, whose columns are the fields of {@code type}.
    */
   public void rows(Class<?> type, List<?> rows, Supplier<String> text) {
     if (isCsv() && rows.isEmpty()) {
@@ -190,10 +207,11 @@ public final class CommandOutput {
   }
 
   /**
-   * Like {@link #data}, for one part of a long list. The parts form one document, which is one line
-   * in JSON, but each part of a table has its own header. No part may be empty.
+   * Prints one part of a long list, like {@link #data}. Together, the parts form one document,
+   * which in JSON is a single line. In a table, however, each part has its own header. A part must
+   * not be empty.
    *
-   * @param columns the columns of CSV: the fields that the rows of all parts have
+   * @param columns the CSV columns, which must include every field that occurs in a row of any part
    */
   public void part(
       Collection<String> columns,
@@ -215,10 +233,11 @@ public final class CommandOutput {
   }
 
   /**
-   * Prints what replaces {@link #elements} if there are none: the header of CSV, or the empty list
-   * of YAML. JSON has a line for each element, and so stays empty.
+   * Prints the output of a command that had no element to pass to {@link #elements}: the header in
+   * CSV, or an empty list in YAML. Prints nothing in JSON, where each element is a line of its own.
    *
-   * @param csvForPeople whether people get CSV too
+   * @param csvForPeople whether the command prints CSV in the formats table and wide too. If so,
+   *     the header is also printed in these formats
    */
   public void noElements(Class<?> type, boolean csvForPeople) {
     if (options.output.isForPeople() ? csvForPeople : !isJson()) {
@@ -226,7 +245,10 @@ public final class CommandOutput {
     }
   }
 
-  /** Prints data that has its own form as CSV, which people get too. */
+  /**
+   * Prints data for which the caller has prepared the CSV text. The formats table and wide print
+   * this CSV text too. Only JSON and YAML are generated from {@code data}.
+   */
   public void dataOrCsv(Object data, String csv) {
     if (isCsv()) {
       print(csv);
@@ -236,11 +258,12 @@ public final class CommandOutput {
   }
 
   /**
-   * Prints some of many elements that the command prints one after the other. In the format JSON,
-   * each element has its own line. In the format YAML, the output is a list.
+   * Prints the next elements of a stream of elements, such as log lines. In JSON, each element has
+   * its own line. In YAML, the whole output is one list.
    *
-   * @param first whether these are the first elements
-   * @return false if nobody reads the output any more
+   * @param first whether these are the first elements of the stream
+   * @return false if the output can no longer be written, for example because the reader of a pipe
+   *     has ended
    */
   public boolean elements(List<?> data, boolean first, Supplier<String> text) {
     print(
@@ -253,19 +276,28 @@ public final class CommandOutput {
     return isRead();
   }
 
-  /** A file gets the exact text, but a terminal would obey the control characters in it. */
+  /**
+   * Escapes the control characters in a text if the output is a terminal, which would otherwise
+   * interpret them. A file or a pipe gets the text unchanged.
+   */
   private static String forTerminal(String text) {
     return ProgressLine.terminal() == null
         ? text
         : text.lines().map(TextTable::printable).collect(Collectors.joining("\n"));
   }
 
-  /** Whether somebody still reads the output. */
+  /**
+   * Returns false once a write to the output has failed, for example because the reader of a pipe
+   * has ended.
+   */
   public boolean isRead() {
     return !out.checkError();
   }
 
-  /** Like {@link #isRead}, but also knows the answer while the command prints nothing. */
+  /**
+   * Returns whether the output still has a reader. Unlike {@link #isRead}, this method also asks
+   * the operating system, so it detects a closed pipe even while the command prints nothing.
+   */
   public boolean isAwaited() throws IOException {
     return isRead() && !(out instanceof StandardStream.OfProcess && CLibrary.hasOutputLostReader());
   }
@@ -302,7 +334,7 @@ public final class CommandOutput {
     message("warning", withCommands(text));
   }
 
-  /** Prints a warning unless this command has printed it. */
+  /** Prints a warning, unless this command has already printed the same warning. */
   public void warnOnce(String warning) {
     if (printedWarnings.add(warning)) {
       warn(warning);
@@ -314,7 +346,10 @@ public final class CommandOutput {
     message("hint", Hints.complete(command, options));
   }
 
-  /** Makes each {@code 'toyctl COMMAND'} in a text select the store of the user. */
+  /**
+   * Adds the options that select the user's store, such as {@code --data}, to each {@code 'toyctl
+   * COMMAND'} that a text suggests.
+   */
   private String withCommands(String text) {
     return Hints.completeInText(text, options);
   }

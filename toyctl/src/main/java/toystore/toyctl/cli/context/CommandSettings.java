@@ -26,9 +26,19 @@ import toystore.toyctl.cluster.datadir.StartObstacles;
 import toystore.toyctl.cluster.datadir.StartedProcesses;
 import toystore.toyctl.cluster.process.ForeignNodes;
 
-/** Reads and checks the settings of the store that the global options select. */
+/**
+ * Reads and checks the settings of the store that the global options select.
+ *
+ * <p>Besides the file of {@code --config}, the data directory is a source of settings. The
+ * <em>recorded</em> settings are in its file {@code cluster.json}. The <em>remembered</em> file is
+ * the settings file with which its nodes were last started.
+ */
 public final class CommandSettings {
-  /** The first encrypted connection of a process takes long on a busy machine. */
+  /**
+   * The time limit for finding out whether the store's ports are used by nodes of another data
+   * directory. It is generous, because the first encrypted connection of a process is slow on a
+   * busy machine.
+   */
   private static final Duration OWNER_TIMEOUT = Duration.ofSeconds(3);
 
   private final GlobalOptions options;
@@ -40,8 +50,9 @@ public final class CommandSettings {
   }
 
   /**
-   * The settings of the store in the data directory. If the directory already contains a store, the
-   * settings that cannot change after its first start come from there.
+   * Returns the settings of the store in the data directory, after running the given checks. If the
+   * directory already contains a store, the settings that cannot change after the first start are
+   * read from the directory.
    */
   public StoreConfig load(SettingsCheck... needed) {
     List<SettingsCheck> checks = List.of(needed);
@@ -82,7 +93,11 @@ public final class CommandSettings {
     return config;
   }
 
-  /** The nodes of a directory that was deleted or moved may still run, and know its settings. */
+  /**
+   * Loads the settings for a data directory that has no {@code cluster.json}. If the directory was
+   * deleted or moved, its nodes may still be running. The settings are then taken from the
+   * environment variables of their processes.
+   */
   private StoreConfig loadWithoutStore(boolean starts, boolean needsFile) {
     StartedProcesses running = StartedProcesses.of(options.data);
     RecordedSettings recorded = running.recorded();
@@ -98,8 +113,9 @@ public final class CommandSettings {
   }
 
   /**
-   * Gives a new store the zone of its host. A store on several hosts gets none, because an empty
-   * data directory there may belong to an old store, and the hosts may be in different zones.
+   * Returns the settings of a new store with the time zone of this host. The zone is left unset for
+   * a store on several hosts: there, an empty data directory may belong to an existing store, and
+   * the hosts may be in different zones.
    */
   private StoreConfig withHostZone(StoreConfig config, boolean starts) {
     Optional<String> zone = HostZone.name();
@@ -108,7 +124,8 @@ public final class CommandSettings {
         || new StartObstacles(options.data).hasMembers()) {
       return config;
     }
-    // A program would take this message for a warning. It can ask for the zone with GET /seller.
+    // Print this notice only for people, because a program would mistake it for a warning. A
+    // program can get the zone from GET /seller.
     if (starts && !output.isQuiet() && options.output.isForPeople()) {
       output.warnOnce("the new store takes the time zone of this host, " + zone.get());
     }
@@ -130,8 +147,9 @@ public final class CommandSettings {
   }
 
   /**
-   * Fails if a store that has run with certificates does not find them. They are more often moved
-   * than lost, and new ones would lock out each client that trusts the old ones.
+   * Fails if the store has run with certificates before, and they are missing from the configured
+   * directory. Missing certificates have more often been moved than lost. Creating new certificates
+   * would lock out every client that trusts the old ones.
    */
   public void requireCertificatesInPlace(StoreConfig config) {
     Path directory = config.security().certificateDirectory();
@@ -176,15 +194,18 @@ public final class CommandSettings {
   }
 
   /**
-   * Returns the file of {@code --config} for a throwaway store, and prints the warnings about its
-   * settings.
+   * Returns the file given with {@code --config}, or null, after checking its settings and printing
+   * their warnings. Commands that start a temporary store of their own use this method.
    */
   public @Nullable Path checkedFile() {
     var _ = warnAbout(StoreConfig.load(options.config));
     return options.config;
   }
 
-  /** The settings of a new store with this file, which the global options override. */
+  /**
+   * Returns the settings that a new store would get from this settings file. The option {@code
+   * --port-base} overrides the file.
+   */
   public StoreConfig newStore(@Nullable Path file) {
     return adopted(null, warnAbout(StoreConfig.load(file)));
   }
@@ -197,13 +218,16 @@ public final class CommandSettings {
     return options.portBase == null ? adopted : adopted.withPortBase(options.portBase);
   }
 
-  /** Prints each warning about the settings once, however often a command reads them. */
+  /**
+   * Prints the warnings about the settings, and returns the settings. Each warning is printed only
+   * once, even if a command reads the settings several times.
+   */
   public StoreConfig warnAbout(StoreConfig config) {
     config.warnings().forEach(output::warnOnce);
     return config;
   }
 
-  /** All settings of {@link #load}, and where each value comes from. */
+  /** Lists all settings that {@link #load} returns, each with the source of its value. */
   public List<StoreConfig.Setting> explain() {
     StoreConfig config = load();
     String portBase = Integer.toString(config.portBase());

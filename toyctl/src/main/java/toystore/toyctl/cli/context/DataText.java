@@ -24,7 +24,7 @@ import toystore.internal.codec.Json;
 import toystore.productfile.CsvForm;
 import toystore.productfile.SpreadsheetText;
 
-/** Writes data in the formats for programs. */
+/** Converts data to the machine-readable output formats: JSON, YAML and CSV. */
 public final class DataText {
   private DataText() {}
 
@@ -36,17 +36,22 @@ public final class DataText {
   static String yaml(Object value) {
     return YAMLMapper.builder(YAMLFactory.builder().stringQuotingChecker(new Quoting()).build())
         .disable(YAMLWriteFeature.WRITE_DOC_START_MARKER)
-        // With this feature, a text with line breaks becomes a block, which can lose some.
+        // MINIMIZE_QUOTES writes a string with line breaks as a YAML block, which can lose some of
+        // the line breaks. So the feature is off if any string contains one.
         .configure(YAMLWriteFeature.MINIMIZE_QUOTES, !json(value).contains("\\n"))
         .build()
         .writeValueAsString(tree(value))
-        // Readers of YAML 1.1 take these for line breaks. They occur only inside quotation marks.
+        // Escape U+2028 and U+2029, which YAML 1.1 parsers treat as line breaks. These characters
+        // occur only in quoted strings, where escapes are valid.
         .replace("\u2028", "\\L")
         .replace("\u2029", "\\P")
         .stripTrailing();
   }
 
-  /** Readers of YAML take many other texts for numbers, dates or operators: 1e3, 12:30, =. */
+  /**
+   * Quotes every string that does not consist of plain words. YAML parsers read many unquoted
+   * strings as numbers, dates or operators, for example {@code 1e3}, {@code 12:30} and {@code =}.
+   */
   private static final class Quoting extends StringQuotingChecker {
     private static final long serialVersionUID = 1L;
 
@@ -66,9 +71,9 @@ public final class DataText {
   }
 
   /**
-   * The data as comma-separated values, without a final line break. A list has one line for each
-   * element, and any other value has one line. Objects in objects have columns such as {@code
-   * order.number}. A list in an object is one cell with JSON.
+   * Returns the data as comma-separated values, without a final line break. A list has one line for
+   * each element, and any other value has one line. The fields of a nested object become columns
+   * such as {@code order.number}. A list inside an object becomes one cell that contains JSON.
    *
    * @param header whether the first line contains the names of the columns
    */
@@ -76,7 +81,10 @@ public final class DataText {
     return csv(value, List.of(), header, form);
   }
 
-  /** Like the other method, with these columns first, even if no row has them. */
+  /**
+   * Returns the data as CSV, like {@link #csv(Object, boolean, CsvForm)}. The given columns come
+   * first, and are included even if no row has a value for them.
+   */
   static String csv(Object value, Collection<String> columns, boolean header, CsvForm form) {
     JsonNode data = tree(value);
     List<Map<String, Object>> rows = new ArrayList<>();
@@ -98,7 +106,7 @@ public final class DataText {
     return form.text(lines);
   }
 
-  /** The first line of CSV, with a column for each field of a type. */
+  /** Returns the CSV header line, with one column for each field of the type. */
   static String header(Class<?> type, CsvForm form) {
     SerializationConfig config = Json.mapper().serializationConfig();
     ClassIntrospector classes = config.classIntrospectorInstance();
@@ -129,7 +137,8 @@ public final class DataText {
     if (value.isNumber()) {
       return value.numberValue();
     }
-    // A reader of the JSON in a cell gets the same value, and a spreadsheet finds no semicolon.
+    // A list is written as JSON, with each semicolon replaced by its JSON escape. A JSON parser
+    // still reads the same value, but a spreadsheet cannot mistake the semicolon for a separator.
     String text = value.isArray() ? value.toString().replace(";", "\\u003b") : value.asString();
     return SpreadsheetText.escape(text, form);
   }

@@ -7,7 +7,10 @@ import toystore.settings.Durations;
 
 /** Parses durations that have a unit, such as 500ms, 30s, 5m, 1h and 7d. */
 public final class DurationConverter implements ITypeConverter<Duration> {
-  /** Deadlines count nanoseconds in a long. */
+  /**
+   * The longest accepted duration, 100 years. A limit is needed because deadlines are stored as
+   * nanoseconds in a long.
+   */
   private static final Duration LONGEST = Duration.ofDays(36_525);
 
   @Override

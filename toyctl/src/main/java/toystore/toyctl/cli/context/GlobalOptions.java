@@ -59,7 +59,7 @@ public final class GlobalOptions {
       description = "The time limit for a request, including retries (default: 10).")
   Duration timeout = Duration.ofSeconds(10);
 
-  /** The options with which the user selected a store, and their values. */
+  /** Returns the options with which the user selected a store, mapped to their values. */
   Map<String, String> storeOptions() {
     Map<String, String> given = new LinkedHashMap<>();
     if (!data.equals(DEFAULT_DATA)) {

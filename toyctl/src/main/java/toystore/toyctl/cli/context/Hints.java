@@ -20,17 +20,21 @@ public final class Hints {
 
   private static final List<String> BUILD = List.of(NAME, "build");
 
-  /** A word as {@link ShellWord} writes it. */
+  /** Matches one shell word, quoted in the way that {@link ShellWord} quotes it. */
   private static final Pattern WORD = Pattern.compile("(?:'[^']*+'|\\\\.|[^\\s'\\\\&|;#])++");
 
-  /** A comment, or the words between two operators such as {@code &&}. */
+  /**
+   * Matches a shell comment, or one command: the words between two operators such as {@code &&}.
+   */
   private static final Pattern COMMAND = Pattern.compile("#.*|" + WORD + "(?: " + WORD + ")*+");
 
   private static final Pattern IN_TEXT = Pattern.compile("(?<=')toyctl [^'\\n]*[^'\\s](?=')");
 
   private Hints() {}
 
-  /** The name by which the user can call toyctl again from the same directory. */
+  /**
+   * Returns the name or path with which the user can call toyctl again from the current directory.
+   */
   public static String program() {
     Path called = Path.of(System.getProperty(PROGRAM, NAME));
     Path directory = called.getParent();
@@ -48,8 +52,9 @@ public final class Hints {
   }
 
   /**
-   * Completes each call of toyctl in a line for a shell: it gets the name of the program, and the
-   * options that select the store of the user. Other programs and comments stay as they are.
+   * Completes each call of toyctl in a shell command line. Replaces the word {@code toyctl} with
+   * {@link #program()}, and adds the options with which the user selected the store. Calls of other
+   * programs and comments stay unchanged.
    */
   static String complete(String line, GlobalOptions options) {
     return COMMAND
@@ -76,7 +81,7 @@ public final class Hints {
     boolean needsStore =
         !words.contains("--help") && Collections.indexOfSubList(words, BUILD) != name;
     words.set(name, program());
-    // After --, every word is an operand.
+    // Options must be inserted before "--", because every word after it is an operand.
     List<String> head = words.subList(0, words.contains("--") ? words.indexOf("--") : words.size());
     options
         .storeOptions()
@@ -88,7 +93,10 @@ public final class Hints {
     return String.join(" ", words);
   }
 
-  /** A command with one word replaced by the word that the user probably meant. */
+  /**
+   * Returns the toyctl command line with these arguments, in which the word {@code wrong} is
+   * replaced with the words that the user probably meant.
+   */
   public static String corrected(List<String> arguments, String wrong, String... right) {
     List<String> words = new ArrayList<>(arguments);
     int index = words.indexOf(wrong);
@@ -99,7 +107,7 @@ public final class Hints {
     return line(words);
   }
 
-  /** The call of toyctl with these arguments, for a shell. */
+  /** Returns the command line that calls toyctl with these arguments, quoted for a shell. */
   static String line(List<String> words) {
     return NAME + " " + words.stream().map(ShellWord::quoted).collect(Collectors.joining(" "));
   }

@@ -10,24 +10,34 @@ import toystore.settings.StoreConfig;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
-/** The time zone of this computer, and what it means for a store whose settings name none. */
+/**
+ * Determines the time zone of this computer, and how to interpret a typed time if the store's
+ * settings have no zone.
+ */
 public final class HostZone {
   public static final String UTC = "UTC";
 
-  /** What the user must do for a store that has no zone. */
+  /** The advice that messages give to the user if the store has no time zone. */
   public static final String ADVICE =
       "set zone in the store's settings, for example to Europe/Berlin or UTC";
 
   private HostZone() {}
 
-  /** The value for the setting {@code zone}, or empty if Java knows no IANA name for this zone. */
+  /**
+   * Returns this computer's zone as a value for the setting {@code zone}, or empty if Java has no
+   * IANA name for it.
+   */
   public static Optional<String> name() {
     return name(ZoneId.systemDefault(), requireNonNullElse(System.getenv("TZ"), ""));
   }
 
   /**
-   * Java names a zone that it does not recognise after its present offset. In London's winter, that
-   * gives the valid name GMT, whose clocks would be wrong in summer.
+   * Returns the name of Java's default zone, or empty if it has no IANA name or Java has only
+   * guessed the name. If Java does not recognise the configured zone, it makes up a name from the
+   * current offset. In London in winter, this gives GMT, which is a valid name but has the wrong
+   * offset in summer.
+   *
+   * @param variable the value of the environment variable TZ, or an empty string
    */
   static Optional<String> name(ZoneId zone, String variable) {
     boolean isGuess = zone.getId().equals("GMT") && !List.of("", "GMT").contains(variable);
@@ -42,11 +52,11 @@ public final class HostZone {
   }
 
   /**
-   * Returns the zone of a time that the user has typed without an offset.
+   * Returns the zone in which to interpret a time that the user has typed without an offset.
    *
    * @param setting the store's setting {@code zone}, which may be empty
-   * @throws ToyctlException if the store has no zone and this computer is not in UTC, because the
-   *     user then most likely means another time than the store would understand
+   * @throws ToyctlException if the store has no zone and this computer is not in UTC. The store
+   *     would read the time as UTC, but the user most likely means local time
    */
   public static ZoneId forTypedTime(String setting) {
     if (setting.isEmpty() && !isUtc()) {

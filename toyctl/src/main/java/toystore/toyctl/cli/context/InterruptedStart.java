@@ -7,7 +7,7 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.process.Cluster;
 
-/** The end of a command that the user has interrupted while it started nodes. */
+/** Creates the error for a command that the user interrupted while it was starting nodes. */
 public final class InterruptedStart {
   private InterruptedStart() {}
 

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Interruption implements AutoCloseable {
   /**
-   * How long a command may take to end after the signal. After this time, the process ends without
-   * the results.
+   * How long a command may take to finish after the signal. After this time, the process ends even
+   * if the command has not printed its results.
    */
   public static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -24,8 +24,9 @@ public final class Interruption implements AutoCloseable {
   private @Nullable Thread hook;
 
   /**
-   * After this call, a signal no longer ends the process at once. The command must call {@link
-   * #isRequested} or {@link #sleep} regularly.
+   * Makes the process wait for the command to finish when a signal arrives, instead of ending at
+   * once. To notice the signal, the command must call {@link #isRequested} or {@link #sleep}
+   * regularly.
    */
   public void awaitEndOfCommand() {
     onSignal(() -> {});
@@ -60,7 +61,12 @@ public final class Interruption implements AutoCloseable {
     }
   }
 
-  /** Sets the exit code after a signal, or with null the usual one, which counts as a good stop. */
+  /**
+   * Sets the exit code with which the process ends after a signal.
+   *
+   * @param code the exit code, or null for the default of 128 plus the number of the signal. The
+   *     store's systemd units treat the default code after TERM as a successful stop
+   */
   public void endWith(@Nullable Integer code) {
     exitCode = code;
   }

@@ -22,15 +22,18 @@ public record Invocation(
     arguments = List.copyOf(arguments);
   }
 
-  /** The command of the user with one word replaced by the word that the user probably meant. */
+  /**
+   * Returns the user's command line, with the word {@code wrong} replaced by the word that the user
+   * probably meant.
+   */
   public String corrected(String wrong, String right) {
     return Hints.corrected(arguments, wrong, right);
   }
 
-  /** The command of the user with one more option. */
+  /** Returns the user's command line with the given option added. */
   public String withOption(String option) {
     List<String> words = new ArrayList<>(arguments);
-    // After --, every word is an operand.
+    // The option must be inserted before "--", because every word after it is an operand.
     words.add(words.contains("--") ? words.indexOf("--") : words.size(), option);
     return Hints.line(words);
   }

@@ -16,7 +16,10 @@ import toystore.toyctl.cluster.process.NodePorts;
 public final class NamedNodes {
   private NamedNodes() {}
 
-  /** The node with this name. If there is none, the error names a similar one. */
+  /**
+   * Returns the node with this name. If no node has the name, throws an error that suggests a
+   * similar name.
+   */
   public static Node one(CommandContext context, StoreConfig config, String name) {
     try {
       return config.node(name);

@@ -8,7 +8,10 @@ import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.datadir.RunFiles;
 
-/** The names of the nodes of a store with the shipped settings, which shells complete. */
+/**
+ * The node names that a shell offers for tab completion. They are the names in the default
+ * settings.
+ */
 public final class NodeNameCandidates implements Iterable<String> {
   @Override
   public Iterator<String> iterator() {
@@ -22,7 +25,7 @@ public final class NodeNameCandidates implements Iterable<String> {
         .sorted();
   }
 
-  /** The nodes that store data. */
+  /** The names of the catalog replicas and the order replicas. */
   public static final class Replicas implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {
@@ -30,7 +33,7 @@ public final class NodeNameCandidates implements Iterable<String> {
     }
   }
 
-  /** The nodes that store orders. */
+  /** The names of the order replicas. */
   public static final class OrderReplicas implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {
@@ -38,7 +41,7 @@ public final class NodeNameCandidates implements Iterable<String> {
     }
   }
 
-  /** All that have a log. */
+  /** The names of all nodes and of the supervisor, each of which has a log file. */
   public static final class WithSupervisor implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {

@@ -1,6 +1,6 @@
 package toystore.toyctl.cli.context;
 
-/** Numbers with their nouns. */
+/** Formats a count with the singular or plural of a noun, such as "1 order" or "2 orders". */
 public final class Plural {
   private Plural() {}
 

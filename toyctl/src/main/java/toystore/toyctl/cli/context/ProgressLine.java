@@ -14,7 +14,10 @@ final class ProgressLine {
   private static final Duration DELAY = Duration.ofSeconds(2);
   private static final Duration REFRESH = Duration.ofMillis(500);
 
-  /** Returns to the beginning of the line and deletes it (ECMA-48, "erase in line"). */
+  /**
+   * The escape sequence that moves the cursor to the beginning of the line and clears the line
+   * (ECMA-48, "erase in line").
+   */
   private static final String ERASE = "\r\u001b[K";
 
   private final PrintWriter err;
@@ -70,7 +73,7 @@ final class ProgressLine {
     return true;
   }
 
-  /** Deletes the line, because other output follows. */
+  /** Removes the progress line from the terminal. Call this before printing other output. */
   synchronized void erase() {
     if (visible) {
       err.print(ERASE);

@@ -12,8 +12,12 @@ public final class QuitKey {
   private static final Duration POLL = Duration.ofMillis(50);
 
   /**
-   * Prints the terminal's settings, and makes it pass on single keys. A job in the background must
-   * not do this, because the terminal would stop it; proc(5) describes the fields that tell.
+   * A shell script that prints the terminal's current settings, and then makes the terminal deliver
+   * each key at once, without waiting for Enter.
+   *
+   * <p>The script does nothing in a background job, because the terminal would suspend a background
+   * job that changes its settings. To detect this case, the script compares its process group with
+   * the terminal's foreground group, both from {@code /proc/PID/stat} (see proc(5)).
    */
   private static final String SINGLE_KEYS =
       "read -r _ _ _ _ group _ _ foreground _ </proc/$$/stat;"
@@ -21,7 +25,10 @@ public final class QuitKey {
 
   private final boolean listens;
 
-  /** The terminal gets its settings back when this process ends, also after Ctrl-C. */
+  /**
+   * Switches the terminal, if there is one, to delivering single keys. A shutdown hook restores the
+   * terminal's settings when this process ends, even after Ctrl-C.
+   */
   public QuitKey(CommandOutput output) {
     String before = output.isTerminal() ? onTerminal("/bin/sh", "-c", SINGLE_KEYS) : "";
     listens = !before.isEmpty();
@@ -30,7 +37,10 @@ public final class QuitKey {
     }
   }
 
-  /** Returns the output of the command, which is empty if the command cannot run. */
+  /**
+   * Runs a command with the terminal as its input. Returns the command's output, or an empty string
+   * if the command cannot run.
+   */
   private static String onTerminal(String... command) {
     ProcessBuilder builder =
         new ProcessBuilder(command).redirectInput(Redirect.INHERIT).redirectError(Redirect.DISCARD);
@@ -41,7 +51,7 @@ public final class QuitKey {
     }
   }
 
-  /** Waits for the given time, or until the user presses q. Returns whether the user did. */
+  /** Waits for the given time, or until the user presses q. Returns whether the user pressed q. */
   public boolean pressedWithin(Duration time) throws IOException, InterruptedException {
     Deadline end = Deadline.in(time);
     while (!end.passed()) {

@@ -6,7 +6,10 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 import toystore.settings.Durations;
 
-/** Parses a time limit with the label SECONDS, which may leave out the unit: 10, 0.5 or 2m. */
+/**
+ * Parses the time limit of an option whose value the help calls SECONDS. A number without a unit
+ * means seconds, so 10, 0.5 and 2m are all valid.
+ */
 public final class SecondsConverter implements ITypeConverter<Duration> {
   @Override
   public Duration convert(String text) {
@@ -22,7 +25,10 @@ public final class SecondsConverter implements ITypeConverter<Duration> {
     return Durations.parse(text.matches("[0-9.]+") ? text + "s" : text);
   }
 
-  /** Parses whole seconds. The store checks their range. */
+  /**
+   * Parses a duration that must be a whole number of seconds. Checking the allowed range is left to
+   * the store.
+   */
   public static final class Whole implements ITypeConverter<Integer> {
     @Override
     public Integer convert(String text) {

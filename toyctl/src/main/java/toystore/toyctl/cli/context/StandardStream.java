@@ -28,7 +28,10 @@ public final class StandardStream extends OutputStream {
     return new OfProcess(this);
   }
 
-  /** A command that runs within another program has other writers. */
+  /**
+   * A writer to a real standard stream of this process. The class exists to distinguish it from the
+   * writers that a command gets when it runs inside another program.
+   */
   static final class OfProcess extends PrintWriter {
     private OfProcess(StandardStream stream) {
       super(stream, true, StandardCharsets.UTF_8);

@@ -52,7 +52,9 @@ public final class StoreClients {
     this.settings = settings;
   }
 
-  /** The one HTTP client of this command. */
+  /**
+   * Returns the HTTP client that all clients of this command share, and creates it on first use.
+   */
   private synchronized ApiHttpClient http() {
     if (http == null) {
       http = new ApiHttpClient();
@@ -137,12 +139,18 @@ public final class StoreClients {
     return frontEnds(config).stream().anyMatch(node -> runs.process(node.name()).isPresent());
   }
 
-  /** The time zone of the running store. This host may have other settings, or none. */
+  /**
+   * Asks the running store for its time zone. The local settings are not used, because this host
+   * may have different settings, or none.
+   */
   public ZoneId zone() {
     return ZoneId.of(requireNonNullElse(seller("time zone").zone(), HostZone.UTC));
   }
 
-  /** The currency of the running store, which is asked only if an amount depends on it. */
+  /**
+   * Returns the currency of the running store. The store is queried lazily, only when the validity
+   * of an amount depends on the currency.
+   */
   public StoreCurrency currency() {
     return new StoreCurrency(() -> requireNonNullElse(seller("currency").currency(), ""));
   }
@@ -160,15 +168,22 @@ public final class StoreClients {
     }
   }
 
-  /** The zone of a time that the user has typed without an offset; see {@link HostZone}. */
+  /**
+   * Returns the zone in which to interpret a time that the user has typed without an offset. For a
+   * store without a zone, see {@link HostZone#forTypedTime}.
+   */
   public ZoneId typedZone() {
-    // A store without a zone also answers UTC. Only its settings tell the two cases apart.
+    // The store reports UTC both if its zone is UTC and if it has no zone. Only the settings
+    // distinguish the two cases.
     boolean lacksZone =
         zone().getId().equals(HostZone.UTC) && !settings.load().zone().equals(HostZone.UTC);
     return lacksZone ? HostZone.forTypedTime("") : zone();
   }
 
-  /** Like {@link #zone}, but UTC if the store does not answer. For times with their offset. */
+  /**
+   * Returns the zone in which to display times: the store's {@link #zone}, or UTC if the store does
+   * not answer. Use it only for times that are printed with their offset.
+   */
   public ZoneId shownZone() {
     try {
       return zone();
@@ -182,13 +197,19 @@ public final class StoreClients {
     return store(config).read(Topic.PRODUCT, "products", options.timeout, Lookups::listedNames);
   }
 
-  /** See {@link StoreCalls#sales}. */
+  /**
+   * Runs requests of the client's {@code Sales} API, with the time limit of {@code --timeout}.
+   * {@link StoreCalls#sales} describes the parameters.
+   */
   public <T> T sales(String what, @Nullable String howToRepeat, StoreCalls.SalesCall<T> call)
       throws InterruptedException {
     return call(what, howToRepeat, store -> call.on(store.sales()));
   }
 
-  /** See {@link StoreCalls#call}. */
+  /**
+   * Runs requests of the Java client, with the time limit of {@code --timeout}. {@link
+   * StoreCalls#call} describes the parameters.
+   */
   public <T> T call(String what, @Nullable String howToRepeat, StoreCalls.StoreCall<T> call)
       throws InterruptedException {
     if (howToRepeat != null) {

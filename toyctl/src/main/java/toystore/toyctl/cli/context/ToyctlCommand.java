@@ -11,8 +11,8 @@ import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.ToyctlException;
 
 /**
- * A command of {@code toyctl}, whose result is its exit code. Picocli creates the command and sets
- * its options, so it needs no constructor.
+ * The base class of toyctl's commands. {@link #call} returns the exit code. Picocli instantiates a
+ * command and sets the fields of its options, so a subclass needs no constructor.
  */
 @SuppressWarnings("NullAway.Init")
 public abstract class ToyctlCommand implements Callable<Integer> {
@@ -21,7 +21,8 @@ public abstract class ToyctlCommand implements Callable<Integer> {
   private String commandName;
 
   /**
-   * Called just before {@link #call}, so the initializer of a field cannot use the context.
+   * Gives the command its context. This method runs just before {@link #call}, so field
+   * initializers cannot use the context.
    *
    * @param commandName the words that select this command, such as {@code toyctl order list}
    */
@@ -31,24 +32,39 @@ public abstract class ToyctlCommand implements Callable<Integer> {
     this.commandName = commandName;
   }
 
-  /** See {@link StoreClients#sales}. */
+  /**
+   * Runs requests of the client's {@code Sales} API, and turns a failure into a {@link
+   * ToyctlException}. See {@link StoreClients#sales}.
+   *
+   * @param what the subject of an error message. Its first word must be the name of the command
+   * @param howToRepeat tells the user how to retry a write safely if its outcome is unknown; null
+   *     for a read
+   */
   protected final <T> T sales(String what, @Nullable String howToRepeat, SalesCall<T> call)
       throws InterruptedException {
     return context.clients().sales(what, howToRepeat, call);
   }
 
-  /** Like {@link #sales}, with the whole client. */
+  /**
+   * Runs requests like {@link #sales}, but passes the whole {@code ToyStore} client to the call
+   * instead of only its {@code Sales} API.
+   */
   protected final <T> T withStore(String what, @Nullable String howToRepeat, StoreCall<T> call)
       throws InterruptedException {
     return context.clients().call(what, howToRepeat, call);
   }
 
-  /** An error in the arguments, which refers the user to the help of this command. */
+  /**
+   * Returns an error about invalid arguments, which refers the user to the help of this command.
+   */
   protected final ToyctlException usage(String what, String why) {
     return new ToyctlException(ExitCode.USAGE, what, why, commandName + " --help");
   }
 
-  /** Reads money in all the forms that a product file may have, and in the store's currency. */
+  /**
+   * Parses the value of an option as an amount of money. Accepts every notation that a product file
+   * may use, and rejects an amount that is not valid in the store's currency.
+   */
   protected final BigDecimal amount(String option, String text) {
     try {
       return NumberNotation.amount(text, context.clients().currency());

@@ -14,7 +14,9 @@ public final class WaitOption {
   private final OptionSpec option;
 
   /**
-   * @param until what the command waits for, such as "the node is ready"
+   * Creates the option with the help text and the default of one command.
+   *
+   * @param until the condition that the command waits for, such as "the node is ready"
    */
   public WaitOption(String until, int defaultSeconds) {
     option =
@@ -39,13 +41,15 @@ public final class WaitOption {
 
   public Duration limit() {
     Duration limit = option.getValue();
-    // Each second of patience stands for about four times as much work as the cores can do.
+    // Extend the default limit on an overloaded machine, but never a limit that the user gave.
+    // Patience expresses the overload as extra waiting time. Each second of that time corresponds
+    // to a load of about four times the capacity of the cores.
     return option.originalStringValues().isEmpty()
         ? limit.multipliedBy(1 + 2 * Patience.ofThisMachine().stretch(Duration.ZERO).toSeconds())
         : limit;
   }
 
-  /** The end of a wait that begins now. */
+  /** Returns the deadline for a wait that begins now. */
   public Deadline deadline() {
     return Deadline.in(limit());
   }

@@ -87,7 +87,10 @@ public final class DoctorCommand extends ToyctlCommand {
         : ExitCode.OK;
   }
 
-  /** Only a running catalog can judge the products and pools. */
+  /**
+   * Asks the catalog for products and pools whose sale setup is risky. Returns empty if no catalog
+   * replica answers, because only a running catalog can perform this check.
+   */
   private Optional<Finding> setups(StoreConfig config) throws IOException, InterruptedException {
     var answer =
         new StockReader(config, context.clients().nodes(config))

@@ -34,13 +34,19 @@ import toystore.toyctl.cluster.process.NodePorts;
           + " nodes, so this command also works while the store is stopped. Of a series of similar warnings, only the first is shown."
     })
 public final class EventsCommand extends ToyctlCommand {
-  /** Longer than the interval at which a node logs a repeated warning. */
+  /**
+   * How long a warning must be absent before its next occurrence is shown as a new event. This time
+   * is longer than the interval at which a node logs a repeated warning.
+   */
   private static final Duration PAUSE = Duration.ofMinutes(5);
 
   private final Map<String, RepeatedWarnings> warnings = new HashMap<>();
   private final Set<String> repeating = new TreeSet<>();
 
-  /** The crashes that were shown before the log of their node had them. */
+  /**
+   * The crashes that this command has shown before they were written to the node's log file. If
+   * such a crash appears in the log file later, it is not shown a second time.
+   */
   private final Set<String> shownCrashes = new HashSet<>();
 
   private long leftOut;

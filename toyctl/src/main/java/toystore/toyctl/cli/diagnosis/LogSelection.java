@@ -20,7 +20,10 @@ import toystore.toyctl.cluster.datadir.RunFiles;
 import toystore.toyctl.cluster.logs.LogLine;
 import toystore.toyctl.cluster.logs.MergedLog;
 
-/** The options that select lines from the logs of nodes. */
+/**
+ * The options that select lines from the log files of nodes, and the loop that prints the selected
+ * lines.
+ */
 final class LogSelection {
   private static final Duration POLL = Duration.ofMillis(200);
 
@@ -38,7 +41,10 @@ final class LogSelection {
               + " that this command has printed. A time without an offset is in the store's zone.")
   private @Nullable String since;
 
-  /** Refuses a wrong value before the settings are read. Only they know the zone. */
+  /**
+   * Checks the syntax of {@code --since} while the arguments are parsed. The value stays a string,
+   * because converting it needs the store's time zone, and the settings have not been read yet.
+   */
   static final class BeginForm implements ITypeConverter<String> {
     @Override
     public String convert(String text) {
@@ -60,18 +66,26 @@ final class LogSelection {
         "'" + text + "' is not a duration such as 10m, or a time such as '2026-12-24 10:00'");
   }
 
-  /** Selects what a command prints of a line, or null if it prints nothing. */
+  /**
+   * Converts a log line to the element that the command prints, or to null if the line is skipped.
+   */
   @FunctionalInterface
   interface Selector<T> {
     @Nullable T select(LogLine line);
 
-    /** What the command prints next when the logs have no further line, or null. */
+    /**
+     * Returns an additional element to print after all available log lines have been read, or null
+     * if there is none.
+     */
     default @Nullable T afterLogs() {
       return null;
     }
   }
 
-  /** Whether {@link #print} goes on until the user ends the command. */
+  /**
+   * Returns whether {@code --follow} was given, so that {@link #print} continues until the user
+   * ends the command.
+   */
   boolean follows() {
     return follow;
   }
@@ -83,9 +97,10 @@ final class LogSelection {
   }
 
   /**
-   * Prints what the lines in the logs of these nodes contain, oldest line first.
+   * Merges the log files of these nodes, oldest line first, and prints the element that the
+   * selector returns for each line.
    *
-   * @param all whether to follow each further node that starts
+   * @param all whether {@code --follow} also includes the log files of other nodes that start later
    */
   <T> void print(
       CommandContext context,

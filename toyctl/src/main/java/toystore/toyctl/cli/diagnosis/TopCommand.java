@@ -34,14 +34,18 @@ import toystore.toyctl.cluster.status.StatusReport;
 public final class TopCommand extends ToyctlCommand {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-  /** What is known about a process at one moment. */
+  /**
+   * One reading of a node's counters: the total CPU time of its process and its number of orders,
+   * taken at {@code nanos} on the clock of {@link System#nanoTime}.
+   */
   private record Sample(long nanos, @Nullable Duration cpu, @Nullable Long orders) {}
 
   /**
-   * The load of one node. A value is null if the node does not run on this host, or has no orders.
-   * A shared process counts only for one of its nodes.
+   * The load of one node. The CPU and memory values are null if the node does not run on this host.
+   * The order rate is null if the node does not store orders. If several nodes share a process, its
+   * CPU and memory are shown for only one of them.
    *
-   * @param cpuPercent 100 for one busy core
+   * @param cpuPercent the CPU usage, where 100 means one fully busy core
    */
   record Load(
       String node,
@@ -79,7 +83,8 @@ public final class TopCommand extends ToyctlCommand {
 
   private Load load(
       StatusReport.NodeView view, Map<String, Sample> samples, Set<ProcessHandle> shown) {
-    // The pid of a node of another host can belong to any process of this one.
+    // Find the process through this host's run files, not through the pid that the node reports. If
+    // the node runs on another host, its pid could match an unrelated process here.
     ProcessHandle process =
         new RunFiles(context.dataDirectory()).process(view.node()).filter(shown::add).orElse(null);
     Sample now =
@@ -103,7 +108,10 @@ public final class TopCommand extends ToyctlCommand {
         view.node(), view.role(), view.state(), cpu, memoryMb(process), orders, view.lag());
   }
 
-  /** The resident memory of a process, or null if the operating system does not tell it. */
+  /**
+   * Returns the resident memory of a process in MiB, or null if the operating system does not
+   * report it.
+   */
   private static @Nullable Long memoryMb(@Nullable ProcessHandle process) {
     if (process == null) {
       return null;

@@ -13,27 +13,36 @@ import toystore.toyctl.cli.usage.ListedCommand;
 import toystore.toyctl.cluster.status.MonitoringService;
 
 /**
- * What a module beside the core adds to {@code toyctl}. The module names its class in {@code
- * META-INF/services}. Every run of {@code toyctl} creates that class, so it must do no work until
- * it is asked.
+ * The commands and hooks that an optional module adds to {@code toyctl}. The module registers its
+ * implementation in {@code META-INF/services}. Every run of {@code toyctl} instantiates that class,
+ * so the class must do no work until one of its methods is called.
  */
 public interface AddOn {
-  /** The add-ons on the class path. A distribution has sell, backup, deploy and lab. */
+  /**
+   * Returns the add-ons on the class path. A distribution contains the add-ons sell, backup, deploy
+   * and lab.
+   */
   static List<AddOn> installed() {
     return ServiceLoader.load(AddOn.class).stream().map(ServiceLoader.Provider::get).toList();
   }
 
   List<ListedCommand> commands();
 
-  /** Subcommands for a command that several modules share, such as {@code order}. */
+  /**
+   * Returns the subcommands that this add-on contributes to a command that several modules share,
+   * such as {@code order}.
+   */
   default List<Class<?>> subcommands(String command) {
     return List.of();
   }
 
   /**
-   * Checks the product file of {@code up} or {@code run}, and returns it as the catalog reads it.
+   * Checks the file with the initial products for {@code toyctl up} or {@code toyctl run}, and
+   * converts it to the CSV text that the catalog reads. Returns empty if this add-on does not read
+   * product files.
    *
-   * @param isNewStore if not, the store ignores the file, and may have its names already
+   * @param isNewStore whether the store is being created. An existing store ignores the file, and
+   *     may already have products with the same names
    */
   default Optional<String> firstProducts(
       CommandContext context, Path file, ColumnsOption columns, boolean isNewStore) {
@@ -43,28 +52,38 @@ public interface AddOn {
   /** Runs before {@code up} or {@code start} starts all nodes of this host. */
   default void beforeUp(CommandContext context) {}
 
-  /** Runs once the store is ready. */
+  /**
+   * Runs after {@code up} or {@code start} has started all nodes of this host and has waited for
+   * them to become ready.
+   */
   default void afterUp(CommandContext context) throws InterruptedException {}
 
-  /** Runs at the end of that command, also after a failure. */
+  /**
+   * Runs at the end of every {@code up} or {@code start} that has called {@link #beforeUp}, even if
+   * the start failed.
+   */
   default void endUp(CommandContext context) {}
 
   /**
-   * Starts the programs that observe the store, during {@code up}.
+   * Starts the monitoring programs (Prometheus and Grafana) during {@code up}.
    *
-   * @param isRequested if not, starts only those that a user has started earlier and not stopped
+   * @param isRequested whether the user gave {@code --monitoring}. If false, the method starts only
+   *     the programs that a user has started earlier and has not stopped
    */
   default List<MonitoringService> startMonitoring(
       CommandContext context, StoreConfig config, boolean isRequested) throws InterruptedException {
     return List.of();
   }
 
-  /** Those programs, as {@code status} shows them. */
+  /** Returns the state of the monitoring programs, which {@code toyctl status} shows. */
   default List<MonitoringService> runningMonitoring(CommandContext context) {
     return List.of();
   }
 
-  /** Stops those programs during {@code down}, and returns their names. */
+  /**
+   * Stops the monitoring programs during {@code down}, and returns the names of the stopped
+   * programs.
+   */
   default List<String> stopMonitoring(CommandContext context, Deadline deadline)
       throws IOException, InterruptedException {
     return List.of();

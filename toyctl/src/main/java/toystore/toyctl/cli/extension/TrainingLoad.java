@@ -4,9 +4,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/** The load on a store that runs only to create AOT caches. */
+/**
+ * Generates requests for the temporary store that runs only to create the JVM's ahead-of-time (AOT)
+ * caches.
+ */
 public interface TrainingLoad {
-  /** The products of that store, which never sell out. */
+  /** The products of the temporary store. Their stock is so large that they never sell out. */
   List<String> PRODUCTS = List.of("Tux", "Whale", "Fox", "Lego");
 
   /** Work that runs while the store is under load. */
@@ -16,7 +19,8 @@ public interface TrainingLoad {
   }
 
   /**
-   * Runs the work under load, and continues the load until the JVMs have profiles.
+   * Puts the store under load and runs the work meanwhile. The load then continues long enough for
+   * the JVMs to collect the method profiles that go into the caches.
    *
    * @param timeout the time limit for each request
    */

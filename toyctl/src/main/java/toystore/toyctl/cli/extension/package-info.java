@@ -1,4 +1,7 @@
-/** What add-ons give to the core of {@code toyctl}, which depends on none of them. */
+/**
+ * The interfaces through which add-on modules extend {@code toyctl}. The core does not depend on
+ * any add-on.
+ */
 @NullMarked
 package toystore.toyctl.cli.extension;
 

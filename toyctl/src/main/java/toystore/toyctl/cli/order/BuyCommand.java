@@ -82,8 +82,10 @@ public final class BuyCommand extends ToyctlCommand {
   }
 
   /**
-   * Buys without a customer, and waits for a front end only while one runs. If the outcome is not
-   * known, the exception has the command with which the user can learn it.
+   * Buys the product without specifying a customer. If no front end accepts a connection, the
+   * method keeps trying only while the process of a front end is running. If the outcome is
+   * unknown, the exception suggests repeating the purchase with the same key, which reveals the
+   * outcome.
    */
   private Purchase buy(StoreConfig config, String idempotencyKey) throws InterruptedException {
     StoreCalls store = context.clients().store(config);
@@ -130,7 +132,7 @@ public final class BuyCommand extends ToyctlCommand {
         String text = refused.message() + store.addition(refused.refusal(), deadline.left());
         yield new ToyctlException(ExitCode.FAILED, "buy", text, Topic.PURCHASE.remedy(409));
       }
-      // Another purchase has the same key.
+      // The key was already used for a different purchase, so suggest the command without it.
       case 422 ->
           new ToyctlException(ExitCode.FAILED, "buy", refused.message(), "toyctl buy" + wish);
       default -> {

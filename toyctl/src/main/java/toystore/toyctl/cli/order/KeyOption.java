@@ -9,7 +9,7 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
 
-/** The option {@code --key} of the commands that write once for each key. */
+/** The option {@code --key}, which sets the idempotency key of a command that changes the store. */
 public final class KeyOption {
   @Option(
       names = "--key",
@@ -24,7 +24,10 @@ public final class KeyOption {
     return given == null ? fresh : checked(given);
   }
 
-  /** What a user must do if the outcome is not known. */
+  /**
+   * Returns the advice to show if the outcome of the command is unknown: repeat it with the same
+   * key.
+   */
   public String howToRepeat() {
     return "repeat the command with --key " + ShellWord.quoted(value());
   }

@@ -43,7 +43,8 @@ public final class OrderCommand {
   public static final int PAGE = 1_000;
 
   /**
-   * Says that a list has stopped at its limit.
+   * Warns that a list of orders was cut off at its limit, and suggests the command that continues
+   * it.
    *
    * @param command the command that continues the list, without {@code --after} and {@code --limit}
    */
@@ -52,7 +53,11 @@ public final class OrderCommand {
     context.output().hint(command + " --after " + last + " --limit " + limit);
   }
 
-  /** Tells somebody who continues after this order that a restore has given its number again. */
+  /**
+   * Prints a warning for each restore that has made the store reuse the order number {@code after}.
+   * A user who continues an earlier listing from this number may have read orders that the restore
+   * has dropped.
+   */
   public static void warnOfRestores(CommandContext context, StoreCalls store, @Nullable Long after)
       throws InterruptedException {
     if (after == null) {
@@ -80,10 +85,12 @@ public final class OrderCommand {
       description = "Shows one order, with its cancelled units and the sum of its refunds.")
   public static final class GetCommand extends ToyctlCommand {
     /**
-     * An order as it is now.
+     * The current state of an order.
      *
-     * @param cancelled null while the order replicas have no leader
-     * @param refunded null if the store does not tell, as to a client without the role sell
+     * @param cancelled the number of cancelled units, or null while the order replicas have no
+     *     leader
+     * @param refunded the sum of the refunds, or null if the store does not report it, for example
+     *     to a client that lacks the role {@code sell}
      */
     record Row(
         long number,
@@ -111,7 +118,8 @@ public final class OrderCommand {
       }
       StoreCalls store = context.clients().store();
       Order order = Lookups.orderAtOnce(store, number, context.timeout());
-      // Without a leader, a request for the refunds would only wait.
+      // The cancelled units are null while the order replicas have no leader. Skip the request for
+      // the refunds then, because it would only wait for a leader.
       BigDecimal refunded =
           order.cancelled() == null ? null : store.ifKnown(context.timeout(), this::refunded);
       output.data(
@@ -177,7 +185,9 @@ public final class OrderCommand {
       OrderOriginReader reader = new OrderOriginReader(config, context.clients().nodes(config));
       Optional<OrderOrigin> origin = number < 0 ? Optional.empty() : reader.read(number, deadline);
       if (origin.isEmpty()) {
-        // This read fails with the reason, unless the order was placed a moment ago.
+        // No replica returned the order. Read it through a front end, which normally fails with the
+        // proper error message. If this read succeeds, the order may have been placed just now, so
+        // ask the replicas again.
         var _ = Lookups.orderAtOnce(context.clients().store(config), number, deadline.timeLimit());
         origin = reader.read(number, deadline);
       }

@@ -10,9 +10,12 @@ import toystore.protocol.api.Refund;
 import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.TicketText;
 
-/** Cancellations with their tickets and their money, for people. */
+/** Formats cancellations, with their tickets and refunded amounts, as text for people. */
 public final class RefundText {
-  /** More numbers of tickets do not fit into a line. The formats for programs have all. */
+  /**
+   * The maximum number of ticket numbers shown for one cancellation, because more would not fit on
+   * a line. The machine-readable formats contain all numbers.
+   */
   private static final int MAX_SHOWN = 10;
 
   private RefundText() {}

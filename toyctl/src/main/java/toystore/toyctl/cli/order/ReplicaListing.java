@@ -24,7 +24,7 @@ import toystore.toyctl.cluster.replicas.SideBySide;
 /**
  * {@code toyctl order list --replica NODE|all}
  *
- * @param after the number of the order before the list, or -1
+ * @param after only orders with a higher number are listed; -1 lists from the first order
  */
 record ReplicaListing(CommandContext context, long after, int limit) {
   private static final String ALL = "all";
@@ -37,7 +37,8 @@ record ReplicaListing(CommandContext context, long after, int limit) {
             context.dataDirectory(),
             context::distribution,
             context.timeout());
-    // After Ctrl-C, the reader must still delete its copy of a file.
+    // For a replica that does not answer, the reader makes a temporary copy of its H2 file. Turn
+    // Ctrl-C into an interrupt, so that the reader can still delete this copy.
     context.interruption().interruptThisThread();
     return replica.equals(ALL)
         ? printAll(reader, config.nodes(Role.ORDER).reversed())

@@ -10,7 +10,7 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.datadir.RunFiles;
 
-/** The options that say with which products a new store begins. */
+/** The options that choose the initial products of a new store. */
 final class CatalogOption {
   @Option(
       names = "--catalog",
@@ -30,7 +30,10 @@ final class CatalogOption {
     return empty || file != null;
   }
 
-  /** The file with the first products, or null for the shipped one. */
+  /**
+   * Returns the file with the initial products, or null to use the distribution's default file. For
+   * {@code --empty}, writes and returns a file without products.
+   */
   @Nullable Path file(Path data) throws IOException {
     if (empty && file != null) {
       throw new ToyctlException(

@@ -14,7 +14,7 @@ import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.datadir.RunFiles;
 import toystore.toyctl.cluster.process.Cluster;
 
-/** Prepares the products with which {@code up} or {@code run} begins a new store. */
+/** Prepares the initial products of a new store for {@code toyctl up} and {@code toyctl run}. */
 final class FirstProducts {
   @Mixin private final CatalogOption catalog = new CatalogOption();
 
@@ -25,9 +25,12 @@ final class FirstProducts {
   }
 
   /**
-   * Checks the product file, and returns the file for the catalog, or null for the shipped one. The
-   * catalog gets a plain copy: the user's file may have other names for its columns, may be too
-   * large for the catalog's memory, or may be a pipe, which can be read only once.
+   * Checks the user's product file. Returns the file that the catalog must read, or null for the
+   * distribution's default file.
+   *
+   * <p>The catalog gets a copy in standard CSV form. The user's own file may use other column
+   * names, may be too large for the catalog's memory, or may be a pipe, which can be read only
+   * once.
    */
   @Nullable Path prepare(CommandContext context, Cluster cluster) throws IOException {
     Path file = catalog.file(context.dataDirectory());
@@ -42,7 +45,7 @@ final class FirstProducts {
         }
         return file;
       }
-      // Only a new store reads the shipped file.
+      // Check the default file only for a new store, because an existing store does not read it.
       Path shipped = context.distribution().shippedCatalog();
       if (!cluster.hasCatalog() && Files.exists(shipped)) {
         var _ = plainText(context, shipped, true);
@@ -60,7 +63,10 @@ final class FirstProducts {
         : new RunFiles(context.dataDirectory()).writeFirstProducts(text.get());
   }
 
-  /** Empty if no add-on reads product files. The catalog then reads the file as it is. */
+  /**
+   * Lets an add-on check the product file and convert it to standard CSV. Returns empty if no
+   * installed add-on can do this. The catalog then reads the original file.
+   */
   private Optional<String> plainText(CommandContext context, Path file, boolean isNewStore) {
     return AddOn.installed().stream()
         .flatMap(addOn -> addOn.firstProducts(context, file, columns, isNewStore).stream())

@@ -72,7 +72,10 @@ public final class RunCommand extends ToyctlCommand {
     return ExitCode.OK;
   }
 
-  /** Prints the new lines. Returns false if nobody reads them any more. */
+  /**
+   * Prints the new lines of the node's log file. Returns false if the output has no reader any
+   * more, as with a closed pipe.
+   */
   private boolean print(MergedLog log) throws IOException {
     for (LogLine line = log.next(); line != null; line = log.next()) {
       if (!output.elements(List.of(line), isFirstLine, line::text)) {

@@ -127,7 +127,10 @@ public final class UpCommand extends ToyctlCommand {
     return ExitCode.OK;
   }
 
-  /** Asks all replicas, because only the leader is sure to have a new stop. */
+  /**
+   * Returns whether the store has stopped its sales because it was rolled back. Asks all order
+   * replicas, because a follower may not have learned of a recent stop yet.
+   */
   private boolean stopsSales(StoreConfig config) throws InterruptedException {
     List<Node> replicas = config.nodes(Role.ORDER);
     return context
@@ -141,7 +144,11 @@ public final class UpCommand extends ToyctlCommand {
                 && answer.status().details().salesStopped() != null);
   }
 
-  /** With the built-in engine, only a new store on several hosts waits for the long training. */
+  /**
+   * Creates the JVM's start-up caches with the long training run, if they are missing and worth the
+   * wait. With the built-in engine, they are created here only for a new store on several hosts.
+   * With another engine, they are created for any store.
+   */
   private void createCaches(StoreConfig config, boolean isNew) throws InterruptedException {
     Engine engine = config.replication().engine();
     boolean oneHost = config.nodes().stream().map(Node::host).distinct().count() == 1;
@@ -186,9 +193,10 @@ public final class UpCommand extends ToyctlCommand {
   }
 
   /**
-   * The nodes for which the command waits: all nodes of this host, and at least one front end. A
-   * front end is ready only when the store accepts purchases. Front ends of other hosts can be down
-   * for long.
+   * Returns the nodes for which the command waits: all nodes of this host, and the front ends of
+   * the other hosts if this host has none. A front end must be included, because it becomes ready
+   * only when the store accepts purchases. If this host has a front end, those of other hosts are
+   * left out, because they can be down for a long time.
    */
   private static List<Node> awaited(StoreConfig config, List<Node> local) {
     return local.stream().anyMatch(node -> node.role() == Role.FRONTEND)
@@ -226,7 +234,7 @@ public final class UpCommand extends ToyctlCommand {
         () ->
             (names.isEmpty()
                     ? "all nodes were already running"
-                    // String.format would take long, because it loads locale data.
+                    // Avoid String.format, which is slow at first because it loads locale data.
                     : "started " + String.join(", ", names) + " in " + tenths(took) + " s")
                 + (leader == null ? "" : "; " + leader + " leads")
                 + "; the store is available at "
@@ -242,7 +250,7 @@ public final class UpCommand extends ToyctlCommand {
                     .collect(Collectors.joining()));
   }
 
-  /** Seconds with one decimal, for example {@code 2.4}. */
+  /** Formats a duration as seconds with one decimal, for example {@code 2.4}. */
   public static String tenths(Duration time) {
     long tenths = (time.toMillis() + 50) / 100;
     return tenths / 10 + "." + tenths % 10;

@@ -38,22 +38,37 @@ import toystore.toyctl.cluster.process.ThrowawayCertificates;
 /**
  * Creates the AOT caches (ahead-of-time caches of the JVM) of the distribution. This class runs a
  * small store, whose processes write their caches when they end. The new caches then replace the
- * earlier ones. The short training only starts one node of each role and runs some commands, which
- * gives the classes. The long one also puts the store under load, which gives the profiles.
+ * earlier ones.
+ *
+ * <p>The short training only starts one node of each role and runs some commands, so its caches
+ * contain the loaded classes. The long training also puts the store under load, so its caches also
+ * contain method profiles for the JIT compiler.
+ *
+ * <p>A <em>shared process</em> is one JVM that runs several nodes (the setting {@code
+ * jvm.one-process}). It has a cache of its own.
  */
 public final class AotCacheTraining {
-  /** On two busy cores, the training of a Ratis store needs more than five minutes. */
+  /**
+   * The time limit for a whole training. On two busy cores, training a store with the engine Ratis
+   * takes more than five minutes.
+   */
   private static final Duration TIMEOUT = Duration.ofMinutes(15);
 
   private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
 
-  /** Without this limit, clients of a store that hangs would wait until the end of the training. */
+  /**
+   * The time limit for one request. Without it, the clients of a hung store would wait until the
+   * whole training times out.
+   */
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(20);
 
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
   private static final Duration POLL = Duration.ofMillis(50);
 
-  /** The main class of the process that runs typical commands; it accepts the arguments of up. */
+  /**
+   * The main class of the process that runs typical toyctl commands. It takes the same arguments as
+   * {@code toyctl up}.
+   */
   private static final String COMMANDS_MAIN = "toystore.toyctl.cli.TrainCommand$TypicalCommands";
 
   private static final String SETTINGS =
@@ -75,7 +90,10 @@ public final class AotCacheTraining {
 
   private final Distribution distribution;
 
-  /** Whether this training makes the caches that every store uses. */
+  /**
+   * Whether this training creates the default caches, which every store uses: the cache of toyctl,
+   * and the caches of nodes with the built-in engine and a process of their own.
+   */
   private final boolean builtin;
 
   private final @Nullable TrainingLoad load;
@@ -115,10 +133,13 @@ public final class AotCacheTraining {
   }
 
   /**
-   * Ratis is the default engine for several hosts. Such a store has certificates and three catalog
-   * replicas, so the caches of Ratis need the classes for both, also that of the front end. A
-   * shared process with the built-in engine is usually a store on one server, which has
-   * certificates too.
+   * Returns the YAML settings that make the training store resemble the real stores that will use
+   * its caches.
+   *
+   * <p>Ratis is the default engine for a store on several hosts, which has certificates and three
+   * catalog replicas. The Ratis training enables both features, so that all its caches contain
+   * their classes, including the front end's cache. A shared process with the built-in engine
+   * usually belongs to a store on one server, which also has certificates.
    */
   private static String engineSettings(Engine engine, boolean shared, Path certificates) {
     String choice = "replication: {engine: " + EngineChange.name(engine) + "}\n";
@@ -131,18 +152,27 @@ public final class AotCacheTraining {
             .formatted(shared, engine == Engine.BUILTIN ? 1 : 3, directory);
   }
 
-  /** Creates the caches of toyctl and of the nodes with the built-in engine, without profiles. */
+  /**
+   * Runs the short training. It creates the caches of toyctl and of the nodes with the built-in
+   * engine, without profiles.
+   */
   public static void runShort(Distribution distribution) throws IOException, InterruptedException {
     run(distribution, Engine.BUILTIN, false, null);
   }
 
-  /** Creates the caches of the nodes with this engine, and for the built-in one that of toyctl. */
+  /**
+   * Runs the long training, which creates the caches of the nodes with this engine. For the
+   * built-in engine, it also creates the cache of toyctl.
+   */
   public static void runLong(Distribution distribution, Engine engine)
       throws IOException, InterruptedException {
     run(distribution, engine, false, load());
   }
 
-  /** Creates the cache of a shared process with this engine. The other caches must be current. */
+  /**
+   * Runs the long training for a shared process with this engine. The caches for separate processes
+   * must already be up to date.
+   */
   public static void runShared(Distribution distribution, Engine engine)
       throws IOException, InterruptedException {
     run(distribution, engine, true, load());
@@ -197,7 +227,8 @@ public final class AotCacheTraining {
       caches.deleteWritten(names);
       throw e;
     }
-    // The old stamp must never describe a new cache.
+    // The stamp identifies the jars and the JDK from which the caches were made. Delete it before
+    // replacing any cache, so that the old stamp is never stored beside a new cache.
     caches.deleteStamp();
     for (String name : names) {
       caches.adopt(name);
@@ -226,8 +257,8 @@ public final class AotCacheTraining {
       if (builtin) {
         runCommands();
       }
-      // Each process writes its AOT cache when it ends, which takes longer than the load. Therefore
-      // all processes end at the same time.
+      // Each process writes its AOT cache when it ends, which takes longer than the load phase. So
+      // stop all processes together, and let them write in parallel.
       var _ = training.stop(names(), false, deadline);
     } finally {
       // After a failure or an interruption, kill the nodes, because their caches are not needed.
@@ -237,7 +268,8 @@ public final class AotCacheTraining {
 
   private void runUnder(TrainingLoad load, Cluster training)
       throws IOException, InterruptedException {
-    // The caches of the built-in engine are complete before those of another engine are created.
+    // "plain" starts the nodes that write no cache. In the training of another engine, these nodes
+    // can use the caches of the built-in engine, which are always created first.
     Cluster plain = cluster(builtin ? caches.none() : distribution.aotCaches());
     // The replicas of a group share one AOT cache, so only one of them may write it. This replica
     // starts last, so that it first catches up as a follower and then becomes the leader.
@@ -270,12 +302,17 @@ public final class AotCacheTraining {
       var _ = http.get(config.observeUrl(node) + "/metrics", REQUEST_TIMEOUT);
     }
     if (builtin) {
-      // The commands then start a node.
+      // Stop one node, so that the "toyctl up" in runCommands has a node to start. The cache of
+      // toyctl then also covers that code.
       var _ = plain.stop(List.of("order-1"), false, deadline);
     }
   }
 
-  /** The process that writes the cache has the front end and the leaders. */
+  /**
+   * Runs the training for a shared process under load. The process that writes the cache runs the
+   * front end, and the replica of each group that becomes the leader. Any other replicas start
+   * without a cache.
+   */
   private void runSharedUnder(TrainingLoad load, Cluster training)
       throws IOException, InterruptedException {
     List<Node> trained =

@@ -12,8 +12,8 @@ import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.ToyctlException;
 
 /**
- * Refuses arguments that the JVM could not decode. It replaces their bytes with U+FFFD, so two
- * customers, names or files would become one.
+ * Refuses arguments that the JVM could not decode. The JVM replaces undecodable bytes with U+FFFD,
+ * so two different customers, names or file paths could turn into the same string.
  */
 final class ArgumentEncoding {
   private static final char REPLACEMENT = '\ufffd';
@@ -32,7 +32,11 @@ final class ArgumentEncoding {
     }
   }
 
-  /** A stored name can contain the replacement itself. Only Linux shows the original bytes. */
+  /**
+   * Returns whether the raw command line contains exactly this argument, which means that the user
+   * really typed U+FFFD. That is legitimate, because a name in the store can contain this
+   * character. Only Linux exposes the raw bytes, so the result is false on other systems.
+   */
   private static boolean wasTyped(String argument) {
     try {
       return Files.readString(Path.of("/proc/self/cmdline"), ISO_8859_1)

@@ -6,7 +6,11 @@ import picocli.CommandLine.Option;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
-/** Describes {@code toyctl build}, which {@code bin/toyctl} runs without this program. */
+/**
+ * Provides the help text of {@code toyctl build}. The script {@code bin/toyctl} runs the build
+ * itself, without starting this program. So {@link #call} is reached only if the script did not
+ * recognise the command because an option preceded it.
+ */
 @Command(
     name = "build",
     description = {

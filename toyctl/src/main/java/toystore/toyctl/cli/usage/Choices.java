@@ -12,13 +12,17 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
 /**
- * Gives each option and parameter the values that shells offer for it, as people type them. Picocli
- * would offer the names of Java's constants, and nothing for a label such as {@code auto|never}.
+ * Provides the values that shell completion offers for each option and parameter, spelled as users
+ * type them. By default, Picocli would offer the Java names of enum constants, and would offer
+ * nothing for a label such as {@code auto|never}.
  */
 final class Choices {
   private Choices() {}
 
-  /** A description of a command and its subcommands that serves only for completion. */
+  /**
+   * Returns a copy of a command and its visible subcommands, with the completion values filled in.
+   * The copy serves only to generate completion scripts.
+   */
   static CommandLine describe(CommandLine command) {
     CommandSpec original = command.getCommandSpec();
     CommandSpec copy = CommandSpec.create().name(original.name());
@@ -27,7 +31,8 @@ final class Choices {
       copy.addOption(
           option.toBuilder()
               .scopeType(CommandLine.ScopeType.LOCAL)
-              // In the script for bash, options with the same label share their values.
+              // Use the option's name as its label. In Picocli's script for bash, all options with
+              // the same label would get the same completion values.
               .paramLabel(option.longestName())
               .completionCandidates(of(option))
               .build());
@@ -40,7 +45,10 @@ final class Choices {
     return described;
   }
 
-  /** Null makes Picocli complete by the type, for example with the names of files. */
+  /**
+   * Returns the completion values of an option or a parameter, or null if it has none. With null,
+   * Picocli chooses the completion by the type, for example file names for a path.
+   */
   private static @Nullable List<String> of(ArgSpec argument) {
     List<String> words = new ArrayList<>();
     if (argument.type().isEnum()) {

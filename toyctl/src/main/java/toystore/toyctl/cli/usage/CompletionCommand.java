@@ -16,10 +16,10 @@ import picocli.CommandLine.Spec;
       "bash and zsh: source <(toyctl completion bash). fish: toyctl completion fish | source"
     })
 public final class CompletionCommand implements Callable<Integer> {
-  /** The shells. */
+  /** The supported shells. */
   enum Shell {
     BASH,
-    /** Reads the script for bash. */
+    /** Zsh uses the same script as bash. */
     ZSH,
     FISH
   }

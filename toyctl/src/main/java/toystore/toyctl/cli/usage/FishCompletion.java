@@ -26,9 +26,9 @@ final class FishCompletion {
   }
 
   /**
-   * Adds the subcommands, options and parameters of a command.
+   * Adds the completions for the subcommands, options and parameters of a command.
    *
-   * @param inCommand the condition that the user has typed this command
+   * @param inCommand a condition in fish syntax that is true if the user has typed this command
    */
   private void addCommand(CommandLine command, String inCommand) {
     CommandSpec spec = command.getCommandSpec();
@@ -50,7 +50,9 @@ final class FishCompletion {
     for (CommandLine subcommand : Subcommands.visibleCommands(command)) {
       String name = subcommand.getCommandName();
       add(noSubcommand, "-a " + name, description(subcommand.getCommandSpec()));
-      // The options of 'check' are not those of 'backup check'.
+      // Fish only tests whether a word occurs somewhere on the command line. So exclude the other
+      // commands that have a subcommand with the same name. Otherwise 'toyctl backup check' would
+      // offer the options of 'toyctl check'.
       List<String> groups =
           Subcommands.visibleCommands(command).stream()
               .filter(other -> other.getSubcommands().containsKey(name))

@@ -3,13 +3,18 @@ package toystore.toyctl.cli.usage;
 import java.util.Comparator;
 
 /**
- * A command of {@code toyctl}, before it is set up.
+ * An entry in the list of toyctl's commands. It describes a command without the cost of creating it
+ * with Picocli.
  *
- * @param summary the line that the help of {@code toyctl} shows, or an empty text for none
- * @param type the class with the annotations of Picocli
+ * @param summary the line that {@code toyctl --help} shows for the command, or an empty string to
+ *     leave the command out
+ * @param type the class that implements the command and has its Picocli annotations
  */
 public record ListedCommand(Task task, String name, String summary, Class<?> type) {
-  /** The order of the help, in which the commands of the core and of add-ons alternate. */
+  /**
+   * Sorts commands in the order in which the help lists them. The order is defined centrally in
+   * {@link Task}, because the help interleaves the commands of the core and of the add-ons.
+   */
   public static final Comparator<ListedCommand> ORDER =
       Comparator.comparing(ListedCommand::task).thenComparingInt(ListedCommand::position);
 
@@ -21,7 +26,10 @@ public record ListedCommand(Task task, String name, String summary, Class<?> typ
     return position;
   }
 
-  /** The groups of the help and the names of their commands, in their order. */
+  /**
+   * The sections of the help's command list, in display order. Each has a heading and the names of
+   * its commands, also in display order.
+   */
   public enum Task {
     RUN(
         "Run a store",

@@ -39,7 +39,10 @@ public final class ManualCommand implements Callable<Integer> {
     }
   }
 
-  /** The help of a command for man. Picocli's generator would need Asciidoctor in the build. */
+  /**
+   * Returns the help text of a command as a manual page. Picocli's own generator is not used,
+   * because the build would then need Asciidoctor.
+   */
   private static String page(String name, CommandLine command) {
     String summary = command.getCommandSpec().usageMessage().description()[0];
     return ".TH %s 1\n.SH NAME\n%s.SH DESCRIPTION\n.nf\n%s"
@@ -49,7 +52,9 @@ public final class ManualCommand implements Callable<Integer> {
             literal(command.getUsageMessage(Ansi.OFF)));
   }
 
-  /** Keeps man from finding commands of its own in lines of text. */
+  /**
+   * Escapes lines of text, so that man does not interpret any part of them as formatting commands.
+   */
   private static String literal(String lines) {
     return lines.replace("\\", "\\e").replace("-", "\\-").replaceAll("(?m)^", "\\\\&");
   }

@@ -11,11 +11,14 @@ import picocli.CommandLine.IHelpSectionRenderer;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import toystore.toyctl.cli.context.Hints;
 
-/** The beginning of the help of {@code toyctl}: three examples, and the commands by task. */
+/**
+ * The first section of {@code toyctl --help}: three examples, followed by the commands grouped by
+ * task.
+ */
 public record Overview(List<ListedCommand> commands) implements IHelpSectionRenderer {
   private static final String SECTION = "overview";
 
-  /** Puts this overview before the options, in place of Picocli's list of commands. */
+  /** Inserts this overview before the options, and removes Picocli's own list of commands. */
   public void replaceListIn(UsageMessageSpec usage) {
     List<String> sections = new ArrayList<>(usage.sectionKeys());
     sections.removeAll(List.of(SECTION_KEY_COMMAND_LIST_HEADING, SECTION_KEY_COMMAND_LIST));

@@ -28,7 +28,10 @@ final class UsageError {
   private static final Pattern NOT_A_CHOICE =
       Pattern.compile("expected one of \\[(.*)] \\(case-insensitive\\) but was (.*)");
 
-  /** The words that programs have for the command that shows one thing. */
+  /**
+   * The usual names for a subcommand that shows one item. If the user types one of these names and
+   * it does not exist, the error suggests the one that does.
+   */
   private static final Set<String> SHOWING = Set.of("get", "show", "view", "info", "describe");
 
   private UsageError() {}
@@ -82,7 +85,10 @@ final class UsageError {
     return error(name, why, Hints.corrected(arguments, word, right), e);
   }
 
-  /** The words that the user probably meant in place of an unknown subcommand, or none. */
+  /**
+   * Returns the words that the user probably meant instead of an unknown subcommand, or an empty
+   * list.
+   */
   private static List<String> meant(String word, CommandLine command) {
     List<String> names = Subcommands.visible(command);
     List<String> get = names.stream().filter(SHOWING::contains).limit(1).toList();
@@ -91,13 +97,17 @@ final class UsageError {
     }
     List<List<String>> paths = paths(word.equals("refund") ? "cancel" : word, command).toList();
     List<String> similar = paths.size() == 1 ? paths.getFirst() : nearest(word, names);
-    // A number or a name is no mistyped command, but the thing to show.
+    // A word that looks like a number or a name is probably not a mistyped subcommand, but the item
+    // that the user wants to see. So for "order 7", suggest "order get 7".
     return similar.isEmpty() && !get.isEmpty() && !word.matches("[a-z-]+")
         ? List.of(get.getFirst(), word)
         : similar;
   }
 
-  /** The words that lead to each subcommand with this name, up to two levels below a command. */
+  /**
+   * Finds the subcommands with this name, up to two levels below the given command. Returns the
+   * words that select each of them, such as {@code [order, cancel]}.
+   */
   private static Stream<List<String>> paths(String name, CommandLine command) {
     return Subcommands.visible(command).contains(name)
         ? Stream.of(List.of(name))

@@ -26,8 +26,9 @@ import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
 
 /**
- * The file {@code cluster.json} in a data directory. The file records the cluster to which the
- * directory belongs, and the settings that cannot change after the first start of the store.
+ * The file {@code cluster.json} in a data directory. The file records the cluster (the name of the
+ * store) to which the directory belongs, and the settings that cannot change after the first start
+ * of the store.
  */
 public final class ClusterFile {
   private ClusterFile() {}
@@ -113,8 +114,9 @@ public final class ClusterFile {
       return;
     }
     checkEngine(data, found.engine(), config.replication().engine());
-    // An early version recorded the number of catalog nodes, not the setting catalog.replicas. The
-    // settings can list more catalog nodes than this setting requires.
+    // An early version of toyctl recorded no list of nodes. It stored the number of catalog nodes
+    // instead of the setting catalog.replicas. These two numbers can differ, because the settings
+    // can list more catalog nodes than catalog.replicas requires.
     boolean early = found.nodes().isEmpty();
     int present = early ? found.catalogReplicas() : count(found.nodes(), Role.CATALOG);
     int given = early ? count(config.nodes(), Role.CATALOG) : config.catalog().replicas();
@@ -138,8 +140,8 @@ public final class ClusterFile {
   }
 
   /**
-   * Throws an exception if {@code toyctl engine convert} was interrupted. Then some logs belong to
-   * another engine than the others.
+   * Throws an exception if {@code toyctl engine convert} was interrupted. In that state, some Raft
+   * logs have been converted to the new engine and others have not.
    */
   public static void requireNoEngineChange(Path data) {
     Engine unfinished;
@@ -164,7 +166,10 @@ public final class ClusterFile {
     }
   }
 
-  /** An engine cannot read the log of another engine. */
+  /**
+   * Throws an exception if the settings select a different engine than the recorded one, because
+   * one engine cannot read the Raft log of another.
+   */
   private static void checkEngine(Path data, Engine recorded, Engine given) {
     if (given != recorded) {
       throw new ToyctlException(
@@ -180,13 +185,14 @@ public final class ClusterFile {
   }
 
   /**
-   * Compares the settings with the membership markers, because no file records the nodes. An early
-   * version did not record them.
+   * Compares the replicas in the settings with the {@link MembershipMarkers}, which show the
+   * replicas that have run in this directory. This check is the fallback if {@code cluster.json} is
+   * missing, or was written by an early version that did not record the nodes.
    *
    * @param hasSettingsFile whether the user gave a settings file. If so, the settings may also
    *     contain replicas that have not run on this host, for example replicas of other hosts.
-   *     Otherwise, replicas that have not run on this host probably never belonged to the store.
-   *     They would be empty, and could outvote the replicas that have the orders.
+   *     Without a settings file, such replicas probably never belonged to the store, and are
+   *     refused. They would start empty, and could outvote the replicas that have the orders.
    */
   private static void checkMarkers(Path data, StoreConfig config, boolean hasSettingsFile) {
     List<String> markers;
@@ -262,8 +268,8 @@ public final class ClusterFile {
   }
 
   /**
-   * Records the settings in {@code cluster.json} unless the file already contains them. If another
-   * command has changed the order replicas since these settings were read, this method fails.
+   * Records the settings in {@code cluster.json} unless the file already contains them. Fails if
+   * another command has added or removed a replica since these settings were read.
    */
   public static void claim(Path data, StoreConfig config) throws IOException {
     RecordedSettings found = read(data);
@@ -275,7 +281,8 @@ public final class ClusterFile {
     if (found == null) {
       RecordedZone.record(data, config);
     }
-    // A new store skips equals, because the generated equals of a record is slow at its first call.
+    // For a new store, the null test avoids the call of equals. The generated equals of a record is
+    // slow on its first call.
     if (found == null || !settings.equals(found)) {
       DurableFiles.replaceShared(RecordedSettings.file(data), Json.toJson(settings));
     }
@@ -283,11 +290,13 @@ public final class ClusterFile {
   }
 
   /**
-   * Records that one node was added or removed. The caller holds the lock of the data directory.
+   * Records that one node was added or removed. The caller must hold the lock of the data
+   * directory.
    *
    * @param config the settings with the new list of nodes
    * @param changed the name of the added or removed node
-   * @throws ToyctlException if the settings differ from the recorded nodes in another node too
+   * @throws ToyctlException if the settings also add or remove any other node, compared with the
+   *     recorded nodes
    */
   public static void recordMembers(Path data, StoreConfig config, String changed)
       throws IOException {

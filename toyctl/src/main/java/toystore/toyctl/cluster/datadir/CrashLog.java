@@ -11,22 +11,27 @@ import toystore.runtime.logs.LogTime;
 import toystore.toyctl.cluster.ToyctlException;
 
 /**
- * Adds the crashes of nodes to their logs, because a killed process cannot do this itself. Until
- * then, only the run file of the ended process shows the crash.
+ * Writes a line about a node's crash to the node's log file, because a killed process cannot do
+ * this itself. Until that line is written, the only evidence of the crash is the node's {@link
+ * RunFile}, which describes a process that has ended.
  */
 public final class CrashLog {
-  /** What these lines have in place of the name of a logger. */
+  /** The logger name in the log lines that this class writes. */
   public static final String SOURCE = "toyctl";
 
-  /** The line of an orderly stop, or a line of this class. */
+  /**
+   * Matches a log line which shows that the end of a process is already logged: either the line of
+   * an orderly stop, or a line that this class has written.
+   */
   private static final Pattern END =
       Pattern.compile(
           "^\\S+ \\S+ INFO (toystore\\.node\\.Node \\S+ stops$|" + SOURCE + " )",
           Pattern.MULTILINE);
 
   /**
-   * The number of bytes at the end of a log in which {@link #END} is searched. A stopping node can
-   * still log a whole burst of requests.
+   * The number of bytes at the end of a log file that are searched for {@link #END}. The number is
+   * large, because a node can still log a whole burst of requests after it has logged that it
+   * stops.
    */
   private static final int TAIL = 1 << 18;
 
@@ -36,7 +41,10 @@ public final class CrashLog {
     this.runs = runs;
   }
 
-  /** Describes the crash of a node's last process. Null if there was none, or the log has it. */
+  /**
+   * Returns a description of the crash of a node's last process. Returns null if the process did
+   * not crash, or if the log file already mentions the crash.
+   */
   public @Nullable String unlogged(String node) {
     try {
       RunFile run = runs.read(node).orElse(null);
@@ -53,7 +61,7 @@ public final class CrashLog {
                   + LogTime.text(Files.getLastModifiedTime(runs.log(node)).toInstant())
               : " crashed: " + reason);
     } catch (IOException | ToyctlException _) {
-      // Without its log or its run file, nobody can tell how the process ended.
+      // If the log file or the run file cannot be read, it is unknown how the process ended.
       return null;
     }
   }
@@ -66,7 +74,7 @@ public final class CrashLog {
     }
   }
 
-  /** Logs that this program has killed a process, which has ended. */
+  /** Logs that toyctl has killed a node's process. Call this after the process has ended. */
   public void addKill(RunFile run) {
     append(runs.log(run.node()), name(run) + " was killed by toyctl");
   }
@@ -82,7 +90,7 @@ public final class CrashLog {
       Files.writeString(
           log, last.isEmpty() || last.equals("\n") ? line : "\n" + line, StandardOpenOption.APPEND);
     } catch (IOException _) {
-      // A full disk must not keep a node from being stopped or started.
+      // Ignore the failure. A full disk must not prevent stopping or starting a node.
     }
   }
 }

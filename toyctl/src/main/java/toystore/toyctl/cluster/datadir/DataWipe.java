@@ -25,17 +25,28 @@ import toystore.settings.StoreConfig;
 /** Deletes the files that a store has created in its data directory, and no others. */
 public final class DataWipe {
   /**
-   * Matches the files of a node: the database, the list of its unsynced writes, what recoveries
-   * have overwritten, records of its damage and of its opening, the Raft log, incomplete and
-   * quarantined copies of these files, the files {@code owner} and {@code founding.json}, and what
-   * a crash has left of a rehearsal.
+   * Matches the names of the files that a node creates in its directory. These are:
+   *
+   * <ul>
+   *   <li>the H2 file, and the list of its unsynced writes;
+   *   <li>copies of the parts of the H2 file that crash recovery has overwritten;
+   *   <li>the markers which say that the H2 file is damaged or is being opened;
+   *   <li>the Raft log;
+   *   <li>incomplete and quarantined copies of all these files;
+   *   <li>the files {@code owner} and {@code founding.json};
+   *   <li>the directory of a rehearsal (a warm-up with simulated purchases), which a crash can
+   *       leave behind.
+   * </ul>
    */
   private static final Pattern MADE_BY_NODES =
       Pattern.compile(
           "(orders|catalog)\\.((mv|trace)\\.db|unsynced|overwritten|damaged|opening).*|raft(\\.converted|\\.previous|\\.trial)?(\\.new|\\.quarantine-.*)?|founding\\.json(\\.new)?|owner(\\.old\\d*)?|"
               + RehearsalCue.DIRECTORY);
 
-  /** The list of what a restore of an earlier moment has left out. */
+  /**
+   * The name of the file that lists the sales which were dropped by restoring an earlier restore
+   * point.
+   */
   public static final String DROPPED_SALES = "dropped-by-restore.csv";
 
   private static final Pattern MADE_BY_BACKUPS =
@@ -54,15 +65,16 @@ public final class DataWipe {
   private DataWipe() {}
 
   /**
-   * Deletes the data, logs and run files of all nodes, and then the cluster file. The caller holds
-   * the lock of the data directory, so that no other process starts nodes at the same time.
+   * Deletes the data, log files and run files of all nodes, and then {@code cluster.json}. The
+   * caller must hold the lock of the data directory, so that no other process starts nodes at the
+   * same time.
    */
   public static void contents(Path data, StoreConfig config) throws IOException {
     RunFiles runs = new RunFiles(data);
     Path logs = NodeLog.directory(data);
     Path members = MembershipMarkers.directory(data);
-    // If an early version of toyctl started the store with a settings file, config might lack some
-    // of its nodes.
+    // Include the replicas that have a membership marker. If an early version of toyctl started the
+    // store with a settings file, config might lack some of the store's nodes.
     Set<String> nodes = new LinkedHashSet<>(MembershipMarkers.names(data));
     config.nodes().forEach(node -> nodes.add(node.name()));
     config.topology().changes().removed().forEach(node -> nodes.add(node.name()));
@@ -95,17 +107,18 @@ public final class DataWipe {
     Files.deleteIfExists(RememberedSettings.restored(data));
     Files.deleteIfExists(RecordedZone.file(data));
     RestoreDirectory.deleteAbandoned(RestoreDirectory.wholeStore(data));
-    // The cluster file is deleted after the data. If the deletion is interrupted, this file still
-    // shows to which cluster the remaining files belong.
+    // Delete cluster.json after the data. If the deletion is interrupted, this file still shows to
+    // which store the remaining files belong.
     Files.deleteIfExists(RecordedSettings.file(data));
-    // A running updater writes its note again as long as the cluster file exists.
+    // Delete these files after cluster.json. As long as cluster.json exists, a running continuous
+    // backup would write its status file again.
     deleteEntries(data, MADE_BY_BACKUPS);
     // Delete the lock file last: as soon as it is gone, another process can take the lock.
     Files.deleteIfExists(runs.lockPath());
     deleteIfEmpty(runs.directory());
   }
 
-  /** Deletes the data, logs and run file of one node, which must not run. */
+  /** Deletes the data, log files and run file of one node. The node must not be running. */
   public static void node(Path data, String node) throws IOException {
     deleteEntries(data.resolve(node), MADE_BY_NODES);
     deleteIfEmpty(data.resolve(node));
@@ -130,8 +143,9 @@ public final class DataWipe {
       for (Path entry : entries) {
         if (names.matcher(String.valueOf(entry.getFileName())).matches()) {
           if (Files.isSymbolicLink(entry)) {
-            // A user has moved the Raft log to another directory, which might also contain other
-            // files.
+            // A user has moved the Raft log to another directory and linked to it. That directory
+            // might also contain unrelated files, so delete only the directories of Raft groups
+            // there.
             deleteEntries(entry, GROUP);
           }
           DurableFiles.deleteTree(entry);

@@ -5,9 +5,9 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the reason why the process of a node ended, in the log of the node. */
+/** Searches the log file of a node for the reason why its process ended. */
 public final class ExitReason {
-  /** Part of the reason of a process whose JVM has run out of memory. */
+  /** The text that an exit reason contains if the JVM has run out of memory. */
   public static final String OUT_OF_MEMORY = "out of memory: ";
 
   /** A node that ends itself logs this prefix, followed by the reason. */
@@ -22,7 +22,10 @@ public final class ExitReason {
   /** A JVM prints this prefix if the operating system gives the JVM no more memory. */
   private static final String NO_MEMORY = "# There is insufficient memory";
 
-  /** How the output begins if the JDK is damaged, or refuses its options or the class path. */
+  /**
+   * Matches the beginning of a process's output if Java could not start, because the JDK is damaged
+   * or has rejected the options or the class path.
+   */
   private static final Pattern NO_JAVA =
       Pattern.compile(
           "setsid: |Error: |Error occurred during |Unrecognized |/.*: error while loading ");
@@ -39,7 +42,8 @@ public final class ExitReason {
    */
   public static @Nullable String of(Path log, long outputStart) {
     String output = tail(log, outputStart);
-    // A tail of the full length can begin anywhere in the output.
+    // NO_JAVA must match at the very beginning of the process's output. Test it only if the output
+    // is short, because the tail of a long output begins somewhere in the middle.
     if (output.length() < TAIL / 2 && NO_JAVA.matcher(output).lookingAt()) {
       return "Java did not start: " + String.join("; ", output.lines().limit(2).toList());
     }
@@ -61,7 +65,10 @@ public final class ExitReason {
     return last == null || last.isBlank() ? null : last.strip();
   }
 
-  /** The reason that a JVM printed, in plain words, such as "out of memory: Java heap space". */
+  /**
+   * Converts the reason that a JVM printed to plain words, such as "out of memory: Java heap
+   * space".
+   */
   private static String jvmReason(String text) {
     return text.replaceFirst("^java\\.lang\\.OutOfMemoryError: ", OUT_OF_MEMORY);
   }

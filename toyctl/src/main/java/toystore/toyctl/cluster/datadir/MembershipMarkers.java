@@ -18,7 +18,10 @@ final class MembershipMarkers {
     return data.resolve("members");
   }
 
-  /** Whether the marker says that a replica must copy the data of its group before it serves. */
+  /**
+   * Returns whether the replica's marker file says that the replica is still joining its group.
+   * Such a replica must copy the group's data before it can serve requests.
+   */
   static boolean isJoining(Path data, String node) {
     try {
       return BoundedInput.NOTE.text(directory(data).resolve(node)).contains("joins its group");

@@ -16,7 +16,7 @@ public final class MonitoringData {
 
   private MonitoringData() {}
 
-  /** Continues the logs of both programs in new files if they are full. */
+  /** Rotates the log files of both programs if they have reached their size limit. */
   public static void rotateLogs(Path data, LogFileSettings settings) throws IOException {
     for (String program : PROGRAMS) {
       new RotatedLog(NodeLog.path(data, program)).rotateByCopy(settings);

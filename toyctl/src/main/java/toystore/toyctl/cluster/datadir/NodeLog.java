@@ -30,8 +30,9 @@ public final class NodeLog {
   }
 
   /**
-   * The file next to a log, in which the node repeats the reason why it ends. The file has its full
-   * length before the node starts, so that the node can write the reason even if the disk is full.
+   * Returns the path of the file beside a log file, to which the node writes a second copy of the
+   * reason why it ends. The file is allocated at its full length before the node starts, so that
+   * the node can write the reason even if the disk is full.
    */
   public static Path reservePath(Path log) {
     return log.resolveSibling(log.getFileName() + ".end");
@@ -52,7 +53,7 @@ public final class NodeLog {
     return path(data, node + "-jvm");
   }
 
-  /** The names of the logs in a directory that contain a text. */
+  /** Returns the names of those log files in a directory that contain the given text. */
   public static List<String> containing(Path directory, String text) throws IOException {
     List<String> names = new ArrayList<>();
     if (Files.isDirectory(directory)) {
@@ -68,9 +69,10 @@ public final class NodeLog {
   }
 
   /**
-   * Reads the end of a log.
+   * Reads the end of a log, which may span several rotated files.
    *
-   * @param from the offset before which nothing is read; see {@link RotatedLog}
+   * @param from the earliest offset to read. Offsets count from the beginning of the whole output;
+   *     see {@link RotatedLog}
    * @param limit the largest number of bytes to read
    */
   public static String tail(Path log, long from, int limit) throws IOException {

@@ -33,14 +33,17 @@ public final class ProcessLiveness {
         .orElseGet(() -> run("ps -o state= -p " + process.pid()).startsWith("T"));
   }
 
-  /** Continues a suspended process, which handles no signal until then. */
+  /**
+   * Sends SIGCONT to a process if it is suspended. A suspended process handles no other signal
+   * until it is resumed.
+   */
   public static void resume(ProcessHandle process) {
     if (isSuspended(process)) {
       var _ = run("kill -CONT " + process.pid());
     }
   }
 
-  /** Returns the output of a command of the shell, which is empty if the command cannot run. */
+  /** Runs a shell command. Returns its output, or an empty string if the command cannot run. */
   private static String run(String command) {
     try (InputStream out = new ProcessBuilder("/bin/sh", "-c", command).start().getInputStream()) {
       return new String(out.readAllBytes(), StandardCharsets.UTF_8).strip();

@@ -17,39 +17,52 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
 /**
- * The temporary directories in which processes restore backups. They are in the data directory,
- * which can be a mount point. Each name ends with the id of the process.
+ * The temporary directories in which processes restore backups. They are inside the data directory
+ * and not beside it, because the data directory can be a mount point. The <em>destination</em> is
+ * the path that is being restored, such as the directory of a node. A temporary directory is named
+ * {@code DESTINATION.restoring-PID}.
  *
- * <p>A restore builds the files there, and then moves them up. No node starts while such a
- * directory exists, because missing replicas would begin as new ones.
+ * <p>A restore builds the files in the temporary directory, and then moves them up into the data
+ * directory. No node may start while the temporary directory of a whole store exists, because
+ * replicas whose files are still missing would start as new, empty replicas.
  */
 public final class RestoreDirectory {
   private static final String INFIX = ".restoring-";
 
   private RestoreDirectory() {}
 
-  /** The target that stands for all files of a data directory. */
+  /**
+   * Returns the placeholder path that serves as the destination when a whole data directory is
+   * restored.
+   */
   public static Path wholeStore(Path data) {
     return data.resolve("all");
   }
 
-  /** The directory in which this process restores the target. */
+  /** Returns the temporary directory in which this process builds the files for the destination. */
   public static Path of(Path target) {
     return parent(target).resolve(prefix(target) + ProcessHandle.current().pid());
   }
 
-  /** Deletes the directories of processes that were killed while they restored the target. */
+  /**
+   * Deletes the temporary directories of processes that were killed while they restored this
+   * destination.
+   */
   public static void deleteAbandoned(Path target) throws IOException {
     for (Path directory : all(target)) {
       long pid = Long.parseLong(name(directory).substring(prefix(target).length()));
-      // In a container, each run of toyctl has the same id.
+      // A directory with the pid of this process is abandoned too. It comes from an earlier run in
+      // a container, where every run of toyctl has the same pid.
       if (pid == ProcessHandle.current().pid() || ProcessHandle.of(pid).isEmpty()) {
         DurableFiles.deleteTree(directory);
       }
     }
   }
 
-  /** Refuses a data directory that a restore has not completed, because replicas may be missing. */
+  /**
+   * Throws an exception if the data directory contains an unfinished restore, because the files of
+   * some replicas may be missing.
+   */
   public static void requireNone(Path data) {
     try {
       if (!all(wholeStore(data)).isEmpty()) {
@@ -75,10 +88,12 @@ public final class RestoreDirectory {
   }
 
   /**
-   * Finds a file that a restore could replace, also behind symbolic links. Empty files do not
-   * count, such as the lock that a wipe leaves, nor does what belongs to a file system.
+   * Returns a file below the directory that a restore might overwrite, or empty if there is none.
+   * The search follows symbolic links. It ignores empty files, such as the lock file that can
+   * remain after a store's data are wiped. It also ignores the file system's {@code lost+found},
+   * and the temporary directories of a restore of the whole store.
    *
-   * @param kept accepts the files and directories that may stay
+   * @param kept selects further files and directories to ignore
    */
   public static Optional<Path> content(Path directory, Predicate<Path> kept) throws IOException {
     for (Path entry : entries(directory)) {
@@ -99,7 +114,10 @@ public final class RestoreDirectory {
     return Optional.empty();
   }
 
-  /** Moves the entries of a directory durably into another one, which keeps its other entries. */
+  /**
+   * Moves all entries of the directory {@code from} into the directory {@code to}, and fsyncs
+   * {@code to}. The other entries of {@code to} remain.
+   */
   public static void moveEntries(Path from, Path to) throws IOException {
     for (Path entry : entries(from)) {
       move(entry, to.resolve(name(entry)));
@@ -107,7 +125,10 @@ public final class RestoreDirectory {
     DurableFiles.syncDirectory(to);
   }
 
-  /** Moves a synced file or directory. The target can be on another disk. */
+  /**
+   * Moves a file or directory whose content has already been fsynced. If the destination is on
+   * another disk, the content is copied and fsynced there.
+   */
   public static void move(Path from, Path to) throws IOException {
     if (!Files.isDirectory(to)) {
       try {

@@ -36,8 +36,8 @@ public record RunFile(
    */
   public enum DesiredState {
     /**
-     * The node should run. The supervisor restarts the node if its process ends. Early versions
-     * wrote LEFT_DOWN for a node that had failed too often.
+     * The node should run. The supervisor restarts the node if its process ends. The value
+     * LEFT_DOWN is read as RUN; early versions wrote it for a node that had failed too often.
      */
     @JsonAlias("LEFT_DOWN")
     RUN,
@@ -95,8 +95,10 @@ public record RunFile(
   private boolean startedAsRecorded(ProcessHandle process) {
     Optional<ProcessStat> stat = ProcessStat.read(pid);
     if (startTicks != UNKNOWN && stat.isPresent()) {
-      // If only the ticks agree, either the clock was set, or the machine has booted again and has
-      // given the same pid to another program at the same moment of its start.
+      // Equal ticks with a different start time have two possible causes. The clock may have been
+      // set, and this is still the same process. Or the machine has rebooted, and another program
+      // got the same pid at the same tick after the boot. The command line distinguishes the two
+      // cases.
       return stat.get().startTicks() == startTicks && (startedAtSameTime(process) || namesNode());
     }
     return startedAtSameTime(process);

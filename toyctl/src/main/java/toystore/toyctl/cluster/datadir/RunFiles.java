@@ -27,8 +27,11 @@ import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
 
 /**
- * The run files of a data directory. Each run file describes the process of a node that a user has
- * started and not stopped. A file whose process serves another directory counts as missing.
+ * The run files of a data directory. Each {@link RunFile} describes the process of a node that a
+ * user has started and not stopped.
+ *
+ * <p>A run file is ignored if its process uses a different data directory. This happens when the
+ * directory of a running store is copied.
  */
 public final class RunFiles {
   /** The name of the supervisor, from which the names of its run file and log file are derived. */
@@ -62,7 +65,10 @@ public final class RunFiles {
     return MembershipMarkers.isJoining(data, node) && process(node).isPresent();
   }
 
-  /** When a node was started, in milliseconds since 1970, by the clock that dates files. */
+  /**
+   * Returns the modification time of a node's run file, in milliseconds since 1970. This is the
+   * time at which the node was started, and it can be compared with the times of other files.
+   */
   public long writtenAt(String node) throws IOException {
     return Files.getLastModifiedTime(path(node)).toMillis();
   }
@@ -80,12 +86,16 @@ public final class RunFiles {
           "the process of this node has ended (log: "
               + NodeLog.path(data, node).toAbsolutePath()
               + ")",
-          // A failed start also stops what it has started, so this node alone may lack a majority.
+          // Suggest "up" instead of starting only this node. A failed start stops the other nodes
+          // that it has started, so this node alone might wait in vain for a majority.
           "toyctl up");
     }
   }
 
-  /** Says that the process of a node is suspended and what helps, if it is. */
+  /**
+   * Returns a message which says that the node's process is suspended and how to resume it. Returns
+   * empty if the process is not suspended.
+   */
   public Optional<String> suspension(String node) {
     return process(node)
         .filter(ProcessLiveness::isSuspended)
@@ -107,14 +117,17 @@ public final class RunFiles {
   }
 
   /**
-   * The path of the run file of a program that observes the store. The file has no suffix, so
-   * {@link #nodes} does not list it.
+   * Returns the path of the run file of a monitoring program (Prometheus or Grafana). The file has
+   * no suffix, so {@link #nodes} does not list it.
    */
   private Path helperPath(String program) {
     return directory.resolve(program);
   }
 
-  /** The run file of a program that observes the store, or empty if a user has stopped it. */
+  /**
+   * Returns the run file of a monitoring program (Prometheus or Grafana), or empty if the program
+   * was never started or a user has stopped it.
+   */
   public Optional<RunFile> helper(String program) {
     return readFile(helperPath(program));
   }
@@ -195,8 +208,8 @@ public final class RunFiles {
   private Optional<RunFile> readFile(Path file) {
     try {
       byte[] json = BoundedInput.NOTE.bytes(file);
-      // After a power loss, a file that an early version wrote can be empty or full of zero bytes.
-      // No process survives a power loss.
+      // After a power loss, a run file that an early version wrote can be empty or full of zero
+      // bytes. Treat it as missing, because its process cannot have survived the power loss.
       return new String(json, StandardCharsets.ISO_8859_1).trim().isEmpty()
           ? Optional.empty()
           : Optional.of(RunFile.read(json)).filter(run -> !isCopied(run));
@@ -212,7 +225,11 @@ public final class RunFiles {
     }
   }
 
-  /** If the other directory is gone, it was renamed to this one. */
+  /**
+   * Returns whether a run file was copied from another data directory. This is the case if its
+   * process is alive and uses another directory that still exists. If the other directory does not
+   * exist, it was renamed to this one, and the run file is valid.
+   */
   private boolean isCopied(RunFile run) {
     return ServedDirectory.otherThan(data, run.pid()).filter(Files::isDirectory).isPresent()
         && run.process().isPresent();
@@ -224,8 +241,9 @@ public final class RunFiles {
   }
 
   /**
-   * Why the process in a run file has ended, or null if no reason was logged. In a shared process,
-   * only the node that has ended it logs one.
+   * Returns the reason why the process of a run file ended, or null if no reason was logged. If
+   * several nodes share the process, only the node that ended the process logs a reason. So this
+   * method also searches the log files of the other nodes of the process.
    */
   public @Nullable String exitReason(RunFile ended) {
     String own = loggedReason(ended);
@@ -240,12 +258,16 @@ public final class RunFiles {
         }
       }
     } catch (IOException | ToyctlException _) {
-      // The damaged run file of another node must not keep this one from its restart.
+      // Ignore the failure. A damaged run file of another node must not prevent the restart of this
+      // node.
     }
     return null;
   }
 
-  /** Why the node itself has ended, which a shared process can outlive. Null if none is logged. */
+  /**
+   * Returns the exit reason in this node's own log file, or null if there is none. If several nodes
+   * share a process, a node can have ended while the process is still alive.
+   */
   public @Nullable String loggedReason(RunFile run) {
     return ExitReason.of(log(run.node()), run.logStart());
   }
@@ -300,7 +322,9 @@ public final class RunFiles {
           FileChannel.open(lockPath(), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
       try {
         awaitLock(channel, deadline);
-        // If another process has deleted this lock file, a third process can lock a new one.
+        // Check that the locked file is still the one at the lock path, and try again if it is not.
+        // If another process has deleted the file meanwhile, a third process could create and lock
+        // a new one.
         if (Objects.equals(present, lockFileKey())) {
           return channel;
         }
@@ -312,7 +336,10 @@ public final class RunFiles {
     }
   }
 
-  /** The key that identifies the lock file. A new file at the same path has another key. */
+  /**
+   * Returns the identity of the lock file in the file system (its device and inode), or null if the
+   * file does not exist. A new file at the same path has a different identity.
+   */
   private @Nullable Object lockFileKey() throws IOException {
     try {
       return Files.readAttributes(lockPath(), BasicFileAttributes.class).fileKey();

@@ -9,28 +9,38 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Asks the operating system which data directory a process serves. No file in a directory can tell
- * this, because a copy of the directory has the same files.
+ * Asks the operating system which data directory a node's process uses. The files in a directory
+ * cannot answer this question, because a copy of the directory contains the same files.
  */
 public final class ServedDirectory {
   private ServedDirectory() {}
 
-  /** The directory that a process serves, if that is known and is another one than {@code data}. */
+  /**
+   * Returns the data directory that a process uses, if it differs from {@code data}. Returns empty
+   * if it is the same directory, or if it cannot be determined.
+   */
   public static Optional<Path> otherThan(Path data, long pid) {
     return ofOutput(pid).or(() -> ofArguments(pid)).filter(served -> !isSame(served, data));
   }
 
-  /** Where the directory of a process was at its start, and where it is now. */
+  /** The path of a process's data directory when the process started, and its current path. */
   public record Move(Path from, Path to) {}
 
-  /** Empty unless the directory of the process is known to have been moved. */
+  /**
+   * Returns the old and the new path if the data directory of the process has been moved since the
+   * process started. Returns empty if it was not moved, or if this cannot be determined.
+   */
   public static Optional<Move> move(long pid) {
     return ofArguments(pid)
         .flatMap(from -> ofOutput(pid).map(to -> new Move(from, to)))
         .filter(move -> !isSame(move.from, move.to));
   }
 
-  /** Whether the command line names this directory. In a container, its path means another one. */
+  /**
+   * Returns whether the process was started with this directory as its {@code --data} argument. For
+   * a process in a container, the same path can refer to a different directory. So the path is also
+   * resolved from the process's own root directory, and must lead to the same file.
+   */
   static boolean wasStartedWith(Path data, long pid) {
     Path root = proc(pid).resolve("root");
     return ofArguments(pid)
@@ -43,8 +53,9 @@ public final class ServedDirectory {
   }
 
   /**
-   * The directory that contains the open log of the process. Linux follows a renaming, but tells
-   * only the owner of the process and root.
+   * Derives the data directory from the log file that the process has open as its standard output.
+   * Linux reports the current path of this file even after the directory was renamed, but only to
+   * the owner of the process and to root.
    */
   private static Optional<Path> ofOutput(long pid) {
     try {
@@ -68,7 +79,8 @@ public final class ServedDirectory {
 
   static List<String> arguments(long pid) {
     try {
-      // On Linux, ProcessHandle knows only command lines of up to 4 KiB.
+      // Prefer /proc, because on Linux ProcessHandle returns the arguments only for command lines
+      // of up to 4 KiB.
       byte[] line = Files.readAllBytes(proc(pid).resolve("cmdline"));
       return List.of(new String(line, UTF_8).split("\0", -1));
     } catch (IOException _) {
@@ -83,7 +95,10 @@ public final class ServedDirectory {
     return Path.of("/proc", Long.toString(pid));
   }
 
-  /** Also compares directories that are gone. */
+  /**
+   * Returns whether two paths refer to the same directory, even if that directory has been deleted.
+   * Compares the nearest existing ancestors as files, and the rest of the paths by name.
+   */
   private static boolean isSame(Path one, Path other) {
     Path first = existingPart(one);
     Path second = existingPart(other.toAbsolutePath());
