@@ -157,8 +157,8 @@ final class LeadershipMonitor implements AutoCloseable {
   }
 
   /**
-   * Returns why this leader has not transferred leadership, as a text for operators, or null. See
-   * {@link GroupContact#transferObstacle}.
+   * Returns why this leader does not transfer leadership to the member with the highest id, or
+   * null. See {@link GroupContact#transferObstacle}.
    */
   @Nullable String transferObstacle() {
     return transferObstacle;

@@ -215,11 +215,10 @@ final class MemberState {
     }
   }
 
-  @SuppressWarnings(
-      // Comparing references is enough, because each change creates a new list. It is also cheap,
-      // which matters because this check runs after every decision.
-      "ReferenceEquality")
+  @SuppressWarnings("ReferenceEquality")
   private boolean haveMembersChanged() {
+    // Comparing references is enough, because each change creates a new list. It is also cheap,
+    // which matters because this check runs after every decision.
     return raft.members() != knownMembers;
   }
 
@@ -327,7 +326,7 @@ final class MemberState {
     return leaderState;
   }
 
-  /** Whether this member leads and accepts submissions. */
+  /** Returns whether this member leads and is ready to accept commands. */
   boolean leads() {
     LeaderState current = leaderState;
     return current != null && current.isReady();

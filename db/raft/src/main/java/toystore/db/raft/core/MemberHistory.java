@@ -98,10 +98,10 @@ public record MemberHistory(List<MemberList> lists) {
   }
 
   /**
-   * Returns this member history with an unknown list at this position, in place of any lists from
-   * this position on. Call this method when the log restarts after this position because a state
-   * was installed. The skipped entries may contain membership changes that this member has never
-   * seen.
+   * Returns this member history with an unknown list at this position, which replaces any lists
+   * from this position on. Call this method when the log restarts after this position because a
+   * state was installed. The skipped entries may contain membership changes that this member has
+   * never seen.
    */
   public MemberHistory withUnknownAt(LogPosition position) {
     return truncateFrom(position.index()).append(new MemberList(position, List.of()));

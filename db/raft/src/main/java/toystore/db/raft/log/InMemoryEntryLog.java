@@ -9,14 +9,20 @@ import toystore.db.raft.core.EntryLog;
 import toystore.db.raft.core.LogEntry;
 import toystore.db.raft.core.MemberHistory;
 
-/** A log in memory. A simulated crash may remove entries that were not synced. */
+/**
+ * A Raft log in memory, for simulations and tests. A simulated crash may remove entries that were
+ * not synced.
+ */
 public final class InMemoryEntryLog implements EntryLog {
   private final List<LogEntry> entries = new ArrayList<>();
   private LogPosition base = LogPosition.NONE;
   private long synced = -1;
   private @Nullable MemberHistory members;
 
-  /** The last durable index that the member was told, which is wrong if the member is mistaken. */
+  /**
+   * The index that a simulation last reported to the member as durable. It can exceed {@link
+   * #synced} if the simulation deliberately reports entries as durable before they are synced.
+   */
   private long reported = -1;
 
   @Override
@@ -34,7 +40,7 @@ public final class InMemoryEntryLog implements EntryLog {
     return index == base.index() ? base.term() : at(index).term();
   }
 
-  /** The entry at this index, which must be after the base. */
+  /** Returns the entry at this index, which must be higher than the index of {@link #base()}. */
   public LogEntry at(long index) {
     return entries.get((int) (index - base.index()) - 1);
   }
@@ -88,7 +94,10 @@ public final class InMemoryEntryLog implements EntryLog {
     return synced;
   }
 
-  /** Records that the member was told that its log is durable up to this index. */
+  /**
+   * Records that a simulation has told the member that its log is durable up to this index. Returns
+   * the index.
+   */
   public long report(long index) {
     reported = index;
     return index;
@@ -99,8 +108,8 @@ public final class InMemoryEntryLog implements EntryLog {
   }
 
   /**
-   * Drops the entry at this index, and all entries before it. The durable state contains their
-   * changes, so they count as synced.
+   * Drops the entry at this index, and all entries before it. The dropped entries are treated as
+   * synced, because the state machine has already stored their changes durably.
    */
   public void purge(long upTo) {
     if (upTo > base.index()) {
@@ -111,7 +120,10 @@ public final class InMemoryEntryLog implements EntryLog {
     }
   }
 
-  /** Keeps the durable entries, and a random number of those that were written but not synced. */
+  /**
+   * Simulates a crash. Keeps all synced entries, and a random number of the unsynced entries that
+   * follow them.
+   */
   public void crash(Random random) {
     long kept = synced + random.nextInt((int) (lastIndex() - synced) + 1);
     if (kept < lastIndex()) {

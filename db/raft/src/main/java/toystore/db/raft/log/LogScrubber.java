@@ -7,12 +7,13 @@ import java.util.function.Consumer;
 import toystore.db.log.threads.PeriodicTask;
 
 /**
- * Reads the full segments of a log again, one after the other, and reports damage. Most entries of
- * these segments are read only when a follower lags. Without this class, a member would notice the
- * damage only then, when other members may have damaged files too.
+ * Periodically rereads the finished segment files of a Raft log, one after the other, and reports
+ * damage. Otherwise, most entries of these files would be read only when a follower has fallen
+ * behind. The member would notice damage only then, and by that time the files of other members
+ * might be damaged too.
  */
 public final class LogScrubber implements Closeable {
-  /** The time between two segments. One segment needs a few milliseconds. */
+  /** The time between the checks of two segments. Checking one segment takes a few milliseconds. */
   public static final Duration INTERVAL = Duration.ofMinutes(1);
 
   private final RaftLog log;
@@ -23,7 +24,7 @@ public final class LogScrubber implements Closeable {
   /**
    * Creates a scrubber that has not started.
    *
-   * @param onDamage called once, with a description of the damage; this object then ends
+   * @param onDamage called at most once, with a description of the damage; the scrubber then stops
    */
   public LogScrubber(RaftLog log, Duration interval, Consumer<IOException> onDamage) {
     this.log = log;

@@ -21,7 +21,8 @@ import toystore.db.raft.core.LogEntry;
 import toystore.db.raft.core.MemberHistory;
 
 /**
- * The log of one member on disk, in {@link Segment}s. The newest entries are also in memory.
+ * The Raft log of one member on disk, stored in a sequence of {@link Segment} files. The newest
+ * entries are also cached in memory.
  *
  * <p>The caller must ensure that only one thread at a time reads or changes the log. Any thread may
  * call {@link #sync} and {@link #syncedIndex}.
@@ -33,12 +34,12 @@ public final class RaftLog implements EntryLog, Closeable {
   private final int segmentBytes;
   private final MembersFile membersFile;
 
-  /** Null if the directory has no {@link MembersFile}. */
+  /** The member lists in the {@link MembersFile}, or null if the directory has no such file. */
   private @Nullable MemberHistory members;
 
   /**
-   * Only one thread at a time changes this list. Threads that sync the log read the list
-   * concurrently.
+   * The segments, oldest first. Only one thread at a time changes this list, but threads that sync
+   * the log read it concurrently.
    */
   private final List<Segment> segments = new CopyOnWriteArrayList<>();
 
@@ -50,7 +51,10 @@ public final class RaftLog implements EntryLog, Closeable {
   private volatile long lastIndex;
   private volatile long syncedIndex;
 
-  /** Index up to which {@link #verifyNextSegment} has verified the log in this round. */
+  /**
+   * Index up to which {@link #verifyNextSegment} has verified the log in its current pass over the
+   * segments.
+   */
   private long verifiedIndex = -1;
 
   private volatile boolean closed;
@@ -66,9 +70,9 @@ public final class RaftLog implements EntryLog, Closeable {
   /**
    * Opens the log in this directory.
    *
-   * <p>If the log ends before the position of the state, or contains an entry of another term at
-   * this position, the state came from another member. This method then empties the log, and the
-   * log continues with the entry after {@code state}.
+   * <p>If the log ends before the position {@code state}, or contains an entry of another term at
+   * this index, the state machine's data came from another member. This method then empties the
+   * log, and the log continues with the entry after {@code state}.
    *
    * @param segments the verified segments of the log in order, possibly none; their content is
    *     durable
@@ -140,7 +144,10 @@ public final class RaftLog implements EntryLog, Closeable {
     members = changed;
   }
 
-  /** Records that the log will begin after this position, and may lack lists of members. */
+  /**
+   * Records that the member list at this position is unknown. The log is about to restart after
+   * this position, and the skipped entries may have changed the members.
+   */
   private void forgetMembers(LogPosition base) {
     MemberHistory known = members;
     if (known != null && base.index() >= 0) {
@@ -186,7 +193,7 @@ public final class RaftLog implements EntryLog, Closeable {
     if (firstIndex >= recent.firstIndex()) {
       return recent.range(firstIndex, lastIndex, maxBytes);
     }
-    // After close(), reading would open the file again.
+    // Refuse to read after close(), because reading would open the segment file again.
     requireUsable();
     try {
       return segment(firstIndex).entries(firstIndex, maxBytes);
@@ -276,7 +283,10 @@ public final class RaftLog implements EntryLog, Closeable {
     }
   }
 
-  /** Reports how long each later fsync takes, in nanoseconds. The consumer must not block. */
+  /**
+   * Registers a consumer that receives the duration of each later fsync, in nanoseconds. The
+   * consumer must not block.
+   */
   public void reportSyncTimes(LongConsumer consumer) {
     syncTimes = consumer;
   }
@@ -295,7 +305,9 @@ public final class RaftLog implements EntryLog, Closeable {
     if (lastSegmentExists()) {
       return true;
     }
-    // Files are renamed under this lock. The first look spares the syncs a wait for this thread.
+    // The file may seem to be missing only because another thread is renaming it. Files are renamed
+    // under this lock, so check again with the lock held. The first check runs without the lock, so
+    // that syncs normally do not wait for this thread.
     syncLock.lock();
     try {
       return lastSegmentExists();
@@ -363,7 +375,7 @@ public final class RaftLog implements EntryLog, Closeable {
     }
   }
 
-  /** The entries and the size of each segment, oldest first. */
+  /** Returns the index range and the size of each segment, oldest first. */
   public List<LogRetention.Extent> extents() {
     return segments.stream()
         .map(s -> new LogRetention.Extent(s.base().index() + 1, s.lastIndex(), s.size()))
@@ -385,8 +397,8 @@ public final class RaftLog implements EntryLog, Closeable {
   }
 
   /**
-   * Reads a full segment from the disk again and verifies it. Successive calls verify all full
-   * segments in turn. Only one thread may call this method.
+   * Rereads one finished segment from the disk and verifies it. Successive calls cycle through all
+   * finished segments. Only one thread may call this method.
    *
    * @throws IOException if the segment is damaged
    * @throws LogStorageException if the segment cannot be read now
@@ -407,7 +419,8 @@ public final class RaftLog implements EntryLog, Closeable {
     try {
       segment.verify();
     } catch (IOException | LogStorageException e) {
-      // Another thread may have deleted or reopened the segment since.
+      // Ignore the error if another thread has meanwhile deleted or reopened the segment, or has
+      // closed the log.
       syncLock.lock();
       try {
         if (segments.contains(segment) && !segment.isOpen() && !closed) {
@@ -441,7 +454,8 @@ public final class RaftLog implements EntryLog, Closeable {
       closed = true;
       try {
         if (complete && lastIndex > lastSegment().base().index()) {
-          // The new name of the file tells the next start that the whole file was synced.
+          // finish() syncs and renames the file. At the next start, the new name shows that the
+          // whole file was synced.
           lastSegment().finish();
           syncedIndex = lastIndex;
         }

@@ -13,11 +13,14 @@ import toystore.db.raft.core.LogEntry;
  * @param end offset of the next record, possibly after the end of the file
  */
 record RecordExtent(int start, int length, int end) {
-  /** The kind, the term and the index, with which the body of an entry begins. */
+  /**
+   * The size of the fields with which the body of an entry begins: the kind, the term and the
+   * index.
+   */
   static final int ENTRY_HEADER_BYTES = 1 + 2 * Long.BYTES;
 
   /**
-   * The record that starts at this offset.
+   * Returns the extent of the record that starts at this offset.
    *
    * @return null if the encoded length is incomplete, because a crash cut off the file or the last
    *     write
@@ -46,15 +49,15 @@ record RecordExtent(int start, int length, int end) {
   }
 
   /**
-   * Finds the first complete entry that starts in this range and has at least this index. Returns
-   * null if there is none.
+   * Returns the first complete entry that starts at an offset in {@code [start, end)} and has an
+   * index of at least {@code minIndex}. Returns null if there is none.
    */
   static @Nullable RecordExtent firstEntry(ByteBuffer bytes, int start, int end, long minIndex) {
-    // No file has more entries than bytes.
+    // An upper bound for plausible indexes: a file cannot contain more entries than it has bytes.
     long maxIndex = minIndex + bytes.limit();
     for (int offset = start; offset < end; offset++) {
       RecordExtent record = at(bytes, offset);
-      // Compare the other fields first, because the checksum takes long to compute.
+      // Check the kind and the index first, because the checksum takes long to compute.
       if (record != null
           && record.isEntryWithIndex(bytes, minIndex, maxIndex)
           && record.isWhole(bytes)) {
@@ -80,7 +83,10 @@ record RecordExtent(int start, int length, int end) {
     return end - LogEntry.CHECKSUM_BYTES;
   }
 
-  /** Whether the record seems to be an entry with an index in this range. */
+  /**
+   * Returns whether the record's first fields describe an entry with an index in {@code [min,
+   * max]}. Does not verify the checksum.
+   */
   boolean isEntryWithIndex(ByteBuffer bytes, long min, long max) {
     if (length < ENTRY_HEADER_BYTES || bodyStart() + ENTRY_HEADER_BYTES > bytes.limit()) {
       return false;

@@ -11,10 +11,19 @@ import toystore.db.log.LogStorageException;
 import toystore.db.raft.core.LogEntry;
 
 /**
- * One file of a log. It contains eight magic bytes, a record with the position before the first
- * entry, the entries with a {@link SyncMark} before some of them, and zeros that reserve space. The
- * last segment is open: entries are appended to it until the next segment is created. {@link
- * SegmentName} describes the file names.
+ * One file of a Raft log. The file contains, in this order:
+ *
+ * <ol>
+ *   <li>eight magic bytes, which identify the format;
+ *   <li>a header record with the segment's <i>base</i>, which is the log position before its first
+ *       entry;
+ *   <li>the entries, some of them preceded by a {@link SyncMark}, which records up to which index
+ *       the log was durable;
+ *   <li>zeros that reserve space for further entries.
+ * </ol>
+ *
+ * <p>The last segment of a log is <i>open</i>: entries are appended to it until the next segment is
+ * created. The earlier segments are <i>finished</i>. {@link SegmentName} describes the file names.
  *
  * <p>Not thread-safe.
  */
@@ -28,10 +37,13 @@ public final class Segment {
   private final long secret;
   private boolean open;
 
-  /** The index in the last sync mark. */
+  /** The log index that the most recent sync mark reports as durable. */
   private long markedIndex;
 
-  /** Whether the file has the first format, to which no sync mark may be appended. */
+  /**
+   * Whether the file has the old format {@code ToyLog01}. That format has no sync marks, so none
+   * may be appended to the file.
+   */
   private boolean firstFormat;
 
   private Segment(
@@ -62,7 +74,10 @@ public final class Segment {
     return fill(SegmentFile.create(directory.resolve(TEMPORARY_NAME)), base, content);
   }
 
-  /** Writes the content of a new file, and gives the file its name. */
+  /**
+   * Writes and syncs the content of a temporary file, and then gives the file the name of an open
+   * segment.
+   */
   private static SegmentFile fill(SegmentFile file, LogPosition base, ByteBuffer content)
       throws IOException {
     file.write(content, 0);
@@ -86,12 +101,12 @@ public final class Segment {
   }
 
   /**
-   * Reads the open segment of a member that has crashed, and replaces its file by a new one. The
-   * new file lacks writes that the crash interrupted.
+   * Reads the open segment after a crash, and replaces its file with a new copy. The copy leaves
+   * out writes that the crash interrupted.
    *
-   * <p>The old file is never used again, because its last sync may have failed. The kernel then
-   * returns content that is not on the disk, and a later sync of the same file would succeed
-   * without writing this content.
+   * <p>The old file is never used again, because its last sync may have failed. After a failed
+   * sync, reads return cached content that is not on the disk, and a later sync of the same file
+   * succeeds without writing this content.
    *
    * @throws IOException if a synced entry is missing or damaged
    * @throws LogStorageException if the new file cannot be written
@@ -126,8 +141,8 @@ public final class Segment {
   }
 
   /**
-   * The index of the last entry before the first damaged record. If the beginning of the file is
-   * damaged, the index before the first entry of the segment.
+   * Returns the index of the last entry before the first damaged record. If the beginning of the
+   * file is damaged, returns the index before the first entry of the segment.
    */
   public static long lastIndexBeforeDamage(SegmentName name) {
     try {
@@ -246,7 +261,10 @@ public final class Segment {
     firstFormat = false;
   }
 
-  /** Durably ends this segment: no entry will be appended to it. */
+  /**
+   * Finishes this segment: cuts off the reserved space, syncs the file, and durably gives it the
+   * name of a finished segment. No entry is appended afterwards.
+   */
   public void finish() throws IOException {
     file.truncate(index.end());
     file.sync(true);
@@ -265,7 +283,7 @@ public final class Segment {
   }
 
   /**
-   * Reads the file of a full segment from the disk and verifies it.
+   * Reads the file of a finished segment from the disk and verifies it.
    *
    * @throws IOException if anything in the file is missing or damaged
    * @throws LogStorageException if the file cannot be read now

@@ -26,9 +26,9 @@ final class SegmentFile {
   private @Nullable UninterruptibleFile opened;
 
   /**
-   * Describes an existing file, which is opened when it is first used.
+   * Creates an object for an existing file. The file is opened when it is first used.
    *
-   * @param length its length in bytes
+   * @param length the length of the file in bytes
    */
   SegmentFile(Path path, long length) {
     this.path = path;
@@ -74,7 +74,7 @@ final class SegmentFile {
   }
 
   /**
-   * Reserves space.
+   * Extends the file with zeros if it is shorter than {@code neededEnd}.
    *
    * @param dataEnd offset at which the data in the file end
    * @param neededEnd offset up to which space is needed
@@ -103,8 +103,8 @@ final class SegmentFile {
   /**
    * Makes the content durable.
    *
-   * @param metadata whether to sync all metadata, or only the metadata that a reader of the content
-   *     needs
+   * @param metadata true to sync all of the file's metadata too (fsync); false to sync only the
+   *     metadata that are needed to read the content (fdatasync)
    */
   void sync(boolean metadata) throws IOException {
     opened().force(metadata);
@@ -128,7 +128,10 @@ final class SegmentFile {
     DurableFiles.syncDirectory(directory());
   }
 
-  /** The name of the file, which contains these entries and is not open for appending. */
+  /**
+   * Returns the {@link SegmentName} of this file as a finished segment with these first and last
+   * entries.
+   */
   SegmentName name(long firstIndex, long lastIndex) {
     return new SegmentName(path, firstIndex, lastIndex, false);
   }

@@ -25,7 +25,9 @@ final class SegmentIndex {
     end += size;
   }
 
-  /** Notes that this many bytes after the last entry belong to no entry. */
+  /**
+   * Skips this many bytes after the last entry. They belong to no entry, but to a {@link SyncMark}.
+   */
   void skip(int bytes) {
     end += bytes;
   }
@@ -53,7 +55,10 @@ final class SegmentIndex {
     return offsets[entry];
   }
 
-  /** Offset after an entry, or after the bytes that follow it and belong to no entry. */
+  /**
+   * Returns the offset at which an entry ends. If a {@link SyncMark} follows the entry, the offset
+   * is after that mark.
+   */
   int endOf(int entry) {
     return entry + 1 < count ? offsets[entry + 1] : end;
   }

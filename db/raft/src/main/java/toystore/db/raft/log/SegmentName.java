@@ -21,16 +21,20 @@ import toystore.db.log.StoredFiles;
 public record SegmentName(Path file, long firstIndex, long lastIndex, boolean open) {
   private static final String OPEN_PREFIX = "log_inprogress_";
 
-  /** No log reaches an index with more than 18 digits, which might not fit into a long. */
+  /**
+   * Matches the name of a segment file. An index may have at most 18 digits, because a longer
+   * number might not fit into a long. No log reaches such an index.
+   */
   private static final Pattern NAME =
       Pattern.compile("log_(?:inprogress_(\\d{1,18})|(\\d{1,18})-(\\d{1,18}))");
 
   private static final Pattern SIMILAR_NAME = Pattern.compile("log_(inprogress_)?[\\d-]*");
 
   /**
-   * The segment files in this directory, in the order of their entries.
+   * Returns the segment files in this directory, in the order of their entries.
    *
-   * @throws IOException if a damaged name hides the entries of a segment
+   * @throws IOException if a file's name resembles a segment name but cannot be parsed, so that it
+   *     is unknown which entries the file contains
    * @throws toystore.db.log.LogStorageException if the directory cannot be read
    */
   public static List<SegmentName> list(Path directory) throws IOException {
@@ -73,7 +77,7 @@ public record SegmentName(Path file, long firstIndex, long lastIndex, boolean op
             file, Long.parseLong(name.group(2)), Long.parseLong(name.group(3)), false);
   }
 
-  /** The open segment in the same directory whose first entry has this index. */
+  /** Returns the name of an open segment in the same directory whose first entry has this index. */
   SegmentName openSibling(long firstIndexOfSibling) {
     Path sibling = file.resolveSibling(ofOpen(firstIndexOfSibling));
     return new SegmentName(sibling, firstIndexOfSibling, Long.MAX_VALUE, true);

@@ -8,12 +8,13 @@ import java.util.List;
 import toystore.db.log.LogPosition;
 
 /**
- * Intact entries of one segment without a gap between them.
+ * A run of consecutive intact entries in one segment file of a Raft log. The rest of the file may
+ * be damaged.
  *
- * @param afterDamage whether these are the entries after the last damage in the segment, and not
- *     those before the first damage
- * @param base the position before the first entry of the piece
- * @param last the position of the last entry
+ * @param afterDamage true if these are the entries after the last damage in the segment; false if
+ *     they are the entries from the start of the segment up to the first damage
+ * @param base the log position before the first entry of the run
+ * @param last the log position of the last entry of the run
  */
 public record SegmentPiece(
     SegmentName name, boolean afterDamage, LogPosition base, LogPosition last) {
@@ -21,9 +22,10 @@ public record SegmentPiece(
   private static final System.Logger LOG = System.getLogger(SegmentPiece.class.getName());
 
   /**
-   * Reads a segment that may be damaged. An undamaged segment is one piece.
+   * Reads a segment that may be damaged, and returns up to two runs: the entries before the first
+   * damage, and the entries after the last damage. An undamaged segment is a single run.
    *
-   * @param previous the position of the last known entry before this segment
+   * @param previous the position of the last intact entry that was found before this segment
    */
   public static List<SegmentPiece> of(SegmentName name, LogPosition previous) {
     List<SegmentPiece> pieces = new ArrayList<>();
@@ -56,9 +58,10 @@ public record SegmentPiece(
   }
 
   /**
-   * Copies the entries to a new open segment in another directory.
+   * Copies the entries of this run to a new segment file in another directory. The new segment is
+   * open for appending.
    *
-   * @throws IOException if the segment can no longer be read
+   * @throws IOException if reading the original segment again fails
    * @throws toystore.db.log.LogStorageException if the copy cannot be written
    */
   public Segment copyTo(Path directory) throws IOException {

@@ -11,13 +11,20 @@ import toystore.db.log.StoredFiles;
 import toystore.db.log.files.UncachedReader;
 import toystore.db.raft.core.LogEntry;
 
-/** Reads a segment file at a start, and verifies every record. */
+/**
+ * Reads a whole {@link Segment} file and verifies every record, for example when a member starts.
+ *
+ * <p>The <i>base</i> of a reader is the log position before the first entry that it reads. A {@link
+ * SyncMark} is a record between entries that says up to which index the log was durable. Each mark
+ * is masked with a random <i>secret</i> from the segment's header, so that the bytes of a command
+ * cannot imitate a mark.
+ */
 final class SegmentReader {
   private static final System.Logger LOG = System.getLogger(SegmentReader.class.getName());
 
   static final byte[] MAGIC = "ToyLog02".getBytes(StandardCharsets.US_ASCII);
 
-  /** The magic bytes of the first format, which has no {@link SyncMark}. */
+  /** The magic bytes of the first, older file format, which has no {@link SyncMark}s. */
   private static final byte[] FIRST_MAGIC = "ToyLog01".getBytes(StandardCharsets.US_ASCII);
 
   private final SegmentName name;
@@ -28,9 +35,11 @@ final class SegmentReader {
   private final SegmentIndex index;
 
   /**
-   * @param base the position before the first entry to read
-   * @param start the offset after the record at this position
-   * @param secret the secret of each {@link SyncMark}
+   * Creates a reader that has not read any entry yet.
+   *
+   * @param base the log position before the first entry to read
+   * @param start the file offset at which reading begins
+   * @param secret the secret with which the segment's {@link SyncMark}s are masked
    */
   private SegmentReader(
       SegmentName name, ByteBuffer bytes, LogPosition base, int start, long secret) {
@@ -120,8 +129,9 @@ final class SegmentReader {
   }
 
   /**
-   * Reads the content of a file. Appends a few zeros, because a power loss may shorten the file by
-   * zeros that belong to a checksum.
+   * Reads the content of a file, and appends four zero bytes. A power loss may cut trailing zero
+   * bytes off the file, including zeros that were the last bytes of a record's checksum. The
+   * appended bytes restore these zeros.
    */
   private static ByteBuffer padded(SegmentName name) throws IOException {
     byte[] content = StoredFiles.read(name.file());
@@ -129,15 +139,19 @@ final class SegmentReader {
   }
 
   /**
-   * Reads the entries after the last damaged record of a segment. If the damage lies between two
-   * entries, for example in a {@link SyncMark}, the position of the entry before it becomes the
-   * base. Otherwise the term of the entry before it is unknown, and the position of the first
-   * intact entry becomes the base.
+   * Reads the entries after the last damaged record of a segment.
    *
-   * <p>The command in a damaged record can contain what looks like entries. So a row of entries
-   * counts only if it follows the header, has a sync mark, or reaches the end of the data.
+   * <p>A reader needs the term and the index of its base. If the damage has destroyed no entry, for
+   * example because it lies in a {@link SyncMark}, the base is the entry before the damage.
+   * Otherwise, the term of the destroyed entry is unknown. The first intact entry after the damage
+   * then becomes the base, and is itself left out.
    *
-   * @param previous the position of the last known entry before this segment, or null
+   * <p>The command in a damaged record can contain bytes that look like entries. So this method
+   * trusts a run of consecutive entries only if the run directly follows the segment's header, has
+   * a valid sync mark in or directly before it, or reaches the end of the data.
+   *
+   * @param previous the position of the last intact entry before this segment, or null if it is
+   *     unknown
    * @throws IOException if no intact entry follows the damage
    */
   static SegmentReader readAfterDamage(SegmentName name, @Nullable LogPosition previous)
@@ -154,7 +168,8 @@ final class SegmentReader {
       headerEnd = header.start;
       secret = header.secret;
     } catch (IOException _) {
-      // No mark has this secret.
+      // The header is damaged, so the secret is unknown. Use a new random secret, which matches no
+      // sync mark in the file.
       secret = SyncMark.newSecret();
     }
     while (true) {
@@ -185,7 +200,9 @@ final class SegmentReader {
     }
   }
 
-  /** Reads entries, and returns false if damage follows them. */
+  /**
+   * Reads entries up to the end of the segment. Returns false if it meets damage before the end.
+   */
   private boolean readsLastEntry() {
     try {
       readSyncedEntries();
@@ -280,7 +297,7 @@ final class SegmentReader {
     return secret;
   }
 
-  /** Whether the file has the first format. */
+  /** Returns whether the file has the first, older format, which has no sync marks. */
   boolean isFirstFormat() {
     return hasMagic(bytes, FIRST_MAGIC);
   }
@@ -291,11 +308,13 @@ final class SegmentReader {
   }
 
   /**
-   * A segment in the current format that contains only the base and the entries that were read, in
-   * a file of its own.
+   * Builds, in memory, the content of a new segment file in the current format, and returns a
+   * reader of that content. The content has a header with this reader's base, followed by the
+   * entries that this reader has read.
    */
   SegmentReader copy() throws IOException {
-    // A new secret voids the old marks, but the next mark covers their entries too.
+    // A segment without a secret gets one in the copy. That invalidates the copied sync marks. This
+    // is harmless, because the next mark that is written covers the same entries.
     long next = secret == SyncMark.NO_SECRET ? SyncMark.newSecret() : secret;
     byte[] header = LogEntry.segmentHeader(base.term(), base.index(), next).encoded();
     ByteBuffer copy = ByteBuffer.allocate(MAGIC.length + header.length + index.end() - start);

@@ -6,15 +6,18 @@ import toystore.db.log.Checksum;
 import toystore.db.raft.core.LogEntry;
 
 /**
- * A record in a segment file that contains the index of the last entry that was durable when the
- * record was written. After a crash, marks distinguish damage from writes that were never synced:
- * if an entry is missing although a later mark covers it, the disk has lost a synced entry.
+ * A record in a segment file of the Raft log. It contains the index of the last entry that was
+ * durable when the record was written. After a crash, these marks distinguish damage from writes
+ * that were never synced: if an entry is missing although a later mark says that it was durable,
+ * the disk has lost a synced entry.
  *
  * <p>A mark has the same framing as an entry: a length, a body and a CRC-32C of both. The body is
  * the index, in eight bytes. The body of an entry is always longer.
  *
- * <p>After a lost sector, a reader must search for marks, and a buyer's text can look like one. So
- * the index is stored XOR a random secret, which the header of the segment contains.
+ * <p>If a disk sector is lost, the record boundaries after it are unknown, so a reader must search
+ * byte by byte for marks. Text that a buyer has entered is stored in entries, and could imitate a
+ * mark. To prevent that, a mark stores its index XORed with a random secret. The header of the
+ * segment contains the secret.
  */
 final class SyncMark {
   private static final int BODY_BYTES = Long.BYTES;
@@ -22,14 +25,20 @@ final class SyncMark {
   /** The size of a mark in the file. */
   static final int BYTES = 1 + BODY_BYTES + LogEntry.CHECKSUM_BYTES;
 
-  /** The secret of a segment that a release before 1.3.0 has created. */
+  /**
+   * The value that stands in for the secret if a segment's header has none. Releases before 1.3.0
+   * created such segments.
+   */
   static final long NO_SECRET = 0;
 
   private SyncMark() {}
 
-  /** The secret is positive, because a record with a negative body is no mark. */
+  /**
+   * Returns a new random secret. It is never negative, because this class does not accept a record
+   * with a negative body as a mark.
+   */
   static long newSecret() {
-    // These are 62 bits from a secure source.
+    // The low half of a random UUID contains 62 bits from a secure random number generator.
     return UUID.randomUUID().getLeastSignificantBits() & Long.MAX_VALUE;
   }
 
@@ -44,11 +53,15 @@ final class SyncMark {
     return length == BODY_BYTES;
   }
 
-  /** Whether a mark with this secret and at least this index starts between two offsets. */
+  /**
+   * Returns whether a mark with this secret and an index of at least {@code minIndex} starts at an
+   * offset in {@code [start, end)}.
+   */
   static boolean isBetween(ByteBuffer bytes, int start, int end, long minIndex, long secret) {
     for (int offset = Math.max(0, start); offset < end; offset++) {
       long index = read(bytes, offset) ^ secret;
-      // No file has more entries than bytes. With a wrong secret, the index is far too high.
+      // A real mark's index is below this upper bound, because a file cannot contain more entries
+      // than it has bytes. A mark with a wrong secret decodes to a far higher index.
       if (index >= minIndex && index <= minIndex + bytes.limit()) {
         return true;
       }

@@ -4,19 +4,23 @@ import java.nio.ByteBuffer;
 import toystore.db.raft.core.LogEntry;
 
 /**
- * Decides what the bytes after the last valid record of an open segment are. Either a crash
- * interrupted writes that were never synced, or a synced entry is damaged. A member acknowledges an
- * entry only after a sync, so it may forget unsynced entries, but never a damaged one.
+ * Classifies the bytes after the last valid record of the segment file to which entries were being
+ * appended. Either a crash interrupted writes that were never synced, or a synced entry is damaged.
+ * A member acknowledges an entry only after a sync. So it may discard unsynced entries, but it must
+ * never discard a damaged entry that was synced.
  *
- * <p>A disk writes sectors. After a power loss, each sector that was not synced has its old or its
- * new content, in any combination. The old content after the last synced entry is zeros. After a
- * killed process, the file ends with the first bytes of one write. The bytes after the last valid
- * record are therefore accepted as unsynced if both conditions hold:
+ * <p>A disk writes whole sectors. After a power loss, each sector that was not synced has either
+ * its old or its new content, independently of the other sectors. After the last synced entry, the
+ * old content is zeros. If only the process was killed, the data end with the first bytes of one
+ * write. This class therefore accepts the bytes after the last valid record as unsynced if both of
+ * these conditions hold:
  *
  * <ul>
- *   <li>Nothing proves that the missing entry was synced ({@link SyncMark}). A segment of the first
- *       format has no marks. There, any later entry counts as proof.
- *   <li>The next record lacks at least the rest of one sector, or everything from some byte on.
+ *   <li>No later {@link SyncMark} shows that the missing entry was synced. A segment in the older
+ *       file format has no sync marks. In such a segment, any later intact entry is taken as
+ *       evidence that the missing entry was synced.
+ *   <li>The first invalid record looks like an interrupted write: it is zeros from some point to
+ *       the end of a sector, or all of its bytes from some point on are missing.
  * </ul>
  */
 final class TornTail {
@@ -28,8 +32,10 @@ final class TornTail {
   private final int written;
 
   /**
+   * Creates a classifier for the end of this file content.
+   *
    * @param start the offset after the last valid record
-   * @param missingIndex the index of the entry that would follow
+   * @param missingIndex the index that the next entry would have
    */
   TornTail(ByteBuffer bytes, int start, long missingIndex) {
     this.bytes = bytes;
@@ -39,10 +45,11 @@ final class TornTail {
   }
 
   /**
-   * Whether the missing entry was never synced.
+   * Returns true if the bytes are an interrupted write that was never synced, and false if they are
+   * damage.
    *
-   * @param marks whether the segment contains sync marks
-   * @param secret the secret of these marks
+   * @param marks whether the segment has the file format with sync marks
+   * @param secret the random number with which the segment's sync marks are masked
    */
   boolean wasNeverSynced(boolean marks, long secret) {
     boolean synced =
@@ -58,7 +65,7 @@ final class TornTail {
     }
     RecordExtent record = RecordExtent.at(bytes, start);
     if (record == null) {
-      // The length itself is incomplete.
+      // The record's length prefix is itself incomplete.
       return lacksBytesBefore(start + LogEntry.MAX_VARINT_BYTES);
     }
     return !record.isInvalid()
@@ -68,13 +75,19 @@ final class TornTail {
         && !contradictsItsChecksum(record);
   }
 
-  /** Whether the sector of this byte contains only zeros from this byte on. */
+  /**
+   * Returns whether all bytes from this offset to the end of its sector are zero, as they are if
+   * the write never reached that sector.
+   */
   private boolean isLost(int offset) {
     int sectorEnd = (offset / SECTOR_BYTES + 1) * SECTOR_BYTES;
     return Zeros.fill(bytes, offset, Math.max(offset, Math.min(sectorEnd, bytes.limit())));
   }
 
-  /** Whether the file ends before this offset, or a whole sector before this offset is lost. */
+  /**
+   * Returns whether the data end before this offset, or whether a whole sector between the last
+   * valid record and this offset contains only zeros.
+   */
   private boolean lacksBytesBefore(int end) {
     return written < end || losesSectorBefore(end);
   }
@@ -87,7 +100,11 @@ final class TornTail {
     return sector < end;
   }
 
-  /** Whether the beginning of the record, as far as its first sector shows it, is plausible. */
+  /**
+   * Returns whether the record could be the next record of the log: a sync mark, or the entry with
+   * the missing index. Examines only the bytes in the record's first sector. Returns true if these
+   * bytes are too few to contain the entry's index.
+   */
   private boolean isExpected(RecordExtent record) {
     int shown = Math.min((start / SECTOR_BYTES + 1) * SECTOR_BYTES, written);
     return SyncMark.hasLength(record.length())
@@ -95,7 +112,11 @@ final class TornTail {
         || record.isEntryWithIndex(bytes, missingIndex, missingIndex);
   }
 
-  /** Whether the record is complete and only seems to be longer, because its length is damaged. */
+  /**
+   * Returns whether flipping one bit of the record's length prefix yields a complete record with a
+   * correct checksum. Such a record was written completely, and only seems to be cut off because
+   * its length is damaged.
+   */
   private boolean hasFlippedBitInLength(RecordExtent record) {
     for (int offset = start; offset < record.bodyStart(); offset++) {
       byte damaged = bytes.get(offset);
@@ -113,8 +134,9 @@ final class TornTail {
   }
 
   /**
-   * Whether the record lacks only the last bytes of its checksum, and the other bytes of the
-   * checksum are wrong. An interrupted write does not cause this, unless it lost a sector too.
+   * Returns whether the record lacks only the last bytes of its checksum, and the checksum bytes
+   * that are present do not match the record. An interrupted write can cause this only if a sector
+   * of the record was lost too, so this method returns false in that case.
    */
   private boolean contradictsItsChecksum(RecordExtent record) {
     if (written <= record.checksumStart() || losesSectorBefore(record.end())) {

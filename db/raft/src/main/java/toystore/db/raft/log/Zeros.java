@@ -2,22 +2,29 @@ package toystore.db.raft.log;
 
 import java.nio.ByteBuffer;
 
-/** The zeros after the data of a segment file, which reserve space. */
+/**
+ * Supplies and detects the zero bytes that follow the data in a segment file of the Raft log. These
+ * zeros reserve space for later entries.
+ */
 final class Zeros {
   /**
-   * The zeros are written in small pieces. The page cache keeps the bytes of one write together,
-   * and later writes find small pieces faster.
+   * A chunk of 16 KiB of zeros, which is written repeatedly to reserve space. The chunk is small on
+   * purpose. The page cache keeps the bytes of one write together as one block, and later writes
+   * into the reserved space are faster if these blocks are small.
    */
   private static final ByteBuffer PIECE = ByteBuffer.allocateDirect(16 << 10).asReadOnlyBuffer();
 
   private Zeros() {}
 
-  /** A buffer with zeros, at most as many as {@code wanted}. */
+  /**
+   * Returns a read-only buffer of zeros. Its length is {@code wanted}, but at most the size of one
+   * chunk.
+   */
   static ByteBuffer piece(long wanted) {
     return PIECE.slice(0, (int) Math.min(PIECE.capacity(), wanted));
   }
 
-  /** Whether the bytes from {@code start} to {@code end} are zeros. */
+  /** Returns whether all bytes in {@code [start, end)} are zero. */
   static boolean fill(ByteBuffer bytes, int start, int end) {
     return endOfData(bytes, start, end) == start;
   }

@@ -1,4 +1,4 @@
-/** The log and the vote of one member on disk. */
+/** The files in which one member stores its Raft log, its vote and the members of its group. */
 @NullMarked
 package toystore.db.raft.log;
 

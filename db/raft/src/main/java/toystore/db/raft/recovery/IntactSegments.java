@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
 import toystore.db.raft.log.Segment;
 import toystore.db.raft.log.SegmentName;
 
-/** The intact segments of a log, without a gap between them. */
+/**
+ * The consecutive intact segment files with which a Raft log ends. A member can start with these
+ * segments.
+ */
 final class IntactSegments {
   private static final System.Logger LOG = System.getLogger(IntactSegments.class.getName());
 
@@ -23,8 +26,8 @@ final class IntactSegments {
 
   /**
    * Reads a log. If entries are damaged or missing, but later entries are intact, the result is a
-   * log that begins after the damage. A member can use such a log like a log from which it has
-   * deleted old entries: its state machine must contain the changes of the earlier entries.
+   * log that begins after the damage. A member can use this shorter log just as if it had deleted
+   * the old entries, provided that its state machine already contains their changes.
    *
    * @param names all segments of the log in order
    * @throws IOException if the last entries are damaged
@@ -52,11 +55,15 @@ final class IntactSegments {
   }
 
   private static Segment read(SegmentName name, boolean last) throws IOException {
-    // Only the last segment can be open.
+    // Only the last segment can still be open for appending, so only it may end with an interrupted
+    // write.
     return last && name.open() ? Segment.recover(name) : Segment.read(name);
   }
 
-  /** Leaves out the files before this one. */
+  /**
+   * Discards the segments that were read so far, and marks all files before {@code
+   * names.get(firstFile)} as unused.
+   */
   private void beginAnew(int firstFile, String damage) {
     segments.clear();
     unused.clear();
@@ -96,7 +103,9 @@ final class IntactSegments {
     return segments;
   }
 
-  /** The files that the member must not use any more. */
+  /**
+   * Returns the files that are damaged or lie before damage or a gap. The member must not use them.
+   */
   List<Path> unused() {
     return unused;
   }

@@ -13,9 +13,10 @@ import toystore.db.raft.log.SegmentName;
 import toystore.db.raft.log.SegmentPiece;
 
 /**
- * Copies the best part of a damaged log, so that the only member of a group can continue with it.
- * Damage divides the log into parts. The member can use a part if its data contain the changes of
- * all entries before this part. The best part is the usable one that ends last.
+ * Copies the best part of a damaged Raft log, so that the only member of a group can continue with
+ * that part. Damage divides the log into <i>parts</i>: ranges of consecutive intact entries. The
+ * member can use a part if its data already contain the changes of all entries before this part.
+ * The best part is the usable part that ends at the highest index.
  */
 final class LogSalvage {
   private static final System.Logger LOG = System.getLogger(LogSalvage.class.getName());
@@ -50,7 +51,10 @@ final class LogSalvage {
     return last.term();
   }
 
-  /** Reads the log. No entry is missing within a part. */
+  /**
+   * Reads the log and returns its parts in order. A part can span several segment files, so it is a
+   * list with one run of entries for each file.
+   */
   private static List<List<SegmentPiece>> parts(Path damaged) throws IOException {
     List<List<SegmentPiece>> parts = new ArrayList<>();
     LogPosition end = LogPosition.NONE;

@@ -17,17 +17,17 @@ import toystore.db.raft.core.PersistentState;
 import toystore.db.raft.log.Segment;
 
 /**
- * The result of checking a member's Raft directory, which contains the vote and the log of the
- * member. The directory must be checked before the member starts, because a running member takes
- * part in elections. In an election, a log that has lost its last entries looks like a log that is
+ * The result of checking a member's Raft directory, which contains the member's vote and its Raft
+ * log. The directory must be checked before the member starts, because a running member takes part
+ * in elections. An election cannot tell a log that has lost its last entries from a log that is
  * merely behind.
  *
- * <p>The file {@code raft-meta} has the term and the vote, {@code raft-members} has the lists of
- * members, and the files whose names begin with {@code log_} have the entries.
+ * <p>The file {@code raft-meta} contains the term and the vote, {@code raft-members} contains the
+ * member lists, and the segment files, whose names begin with {@code log_}, contain the entries.
  *
- * <p>After a failed sync, Linux still returns the new content, and later syncs succeed without
- * writing it. So the member halts, and each start copies the vote and the open segment to new
- * files.
+ * <p>After a failed sync, reads on Linux still return the new content, and later syncs succeed
+ * without writing it. So a member halts when a sync fails. Each start after a crash or a halt
+ * copies the vote and the last segment to new files, which makes their content durable.
  */
 public sealed interface RaftDirectory {
   /** The directory contains neither a vote nor a log. */
@@ -77,16 +77,16 @@ public sealed interface RaftDirectory {
   }
 
   /**
-   * The directory no longer contains the vote of the member, or entries that the member has
-   * acknowledged. The member must not take part in the group.
+   * The directory has lost the member's vote, or entries that the member has acknowledged. The
+   * member must not take part in the group.
    */
   record Damaged(String reason) implements RaftDirectory {}
 
   /**
-   * Reads and verifies the whole directory. If the member has crashed, this method writes the vote
-   * and the end of the log again, because their last sync may have failed. It leaves out writes
-   * that the crash interrupted. If an earlier version has created the directory, this method
-   * records the members that the settings name.
+   * Reads and verifies the whole directory. If the member has crashed, this method rewrites the
+   * vote and the end of the log, because their last sync may have failed. It leaves out writes that
+   * the crash interrupted. If the directory comes from an earlier release and has no member list,
+   * this method stores the members from the settings.
    *
    * @throws LogStorageException if the files cannot be read or written, or if they belong to a
    *     group with other members
@@ -106,9 +106,10 @@ public sealed interface RaftDirectory {
   }
 
   /**
-   * Creates the directory of a member that must not vote for another member in the given term or an
-   * earlier term. The directory records that the member has voted for itself in the given term. The
-   * member asks the others who the members are. This method creates the directory atomically.
+   * Atomically creates the directory of a member that must not vote for another member in the given
+   * term or in an earlier term. To ensure this, the directory records that the member has voted for
+   * itself in the given term. The directory records the member list as unknown, so the member asks
+   * the other members for it.
    */
   static Intact createWithoutVote(UUID group, Path directory, Member self, long term) {
     return RaftDirectoryWriter.create(
@@ -117,8 +118,8 @@ public sealed interface RaftDirectory {
 
   /**
    * Replaces the damaged or missing directory of the only member of a group. The new directory
-   * contains the part of the log with which the member can continue (see {@link LogSalvage}). Other
-   * entries are lost. The damaged directory is renamed.
+   * contains the part of the log with which the member can continue (see {@link LogSalvage}). The
+   * other entries are lost to the member. The damaged directory is kept under another name.
    *
    * @param applied the position of the last entry whose changes the member's data contain
    * @throws LogStorageException if the files cannot be written

@@ -55,7 +55,8 @@ final class RaftDirectoryReader {
               + persistent.term());
     }
     if (!membersFile.exists() && group.changed()) {
-      // Each version that can change the members writes this file, so the file was lost.
+      // The group's members have changed, and every release that can change them writes the members
+      // file. So the file was lost; this is not a directory from an older release.
       return new RaftDirectory.Damaged(
           "the file that names the members of the group is missing in " + directory);
     }
@@ -71,15 +72,16 @@ final class RaftDirectoryReader {
   }
 
   /**
-   * Compares the members of the group with the settings.
+   * Checks that the members in the settings match the member list that is stored with the log.
    *
-   * @throws LogStorageException if they differ. If this member started with other members, two
-   *     groups without a common member could both commit entries
+   * @throws LogStorageException if they differ. If this member started with different members, the
+   *     group could split into two groups without a common member, and both could commit entries
    */
   private static void requireSameMembers(
       MemberHistory recorded, MemberList settings, Path directory) {
     List<MemberList> known = recorded.lists().stream().filter(MemberList::isKnown).toList();
-    // After a change of the members, the settings may still name the members before the change.
+    // Accept the last two lists. After a membership change, the settings may still contain the
+    // members from before the change.
     List<MemberList> accepted = known.subList(Math.max(0, known.size() - 2), known.size());
     if (!accepted.isEmpty() && accepted.stream().noneMatch(settings::hasSameMembers)) {
       throw new LogStorageException(
@@ -103,8 +105,8 @@ final class RaftDirectoryReader {
   }
 
   /**
-   * Makes the vote of a member that did not stop normally durable. Its process may have failed to
-   * sync the vote.
+   * Writes the term and the vote again, so that they are certainly durable. This is needed if the
+   * member did not stop normally, because its process may have failed to sync the vote file.
    */
   private static void writeAgain(VoteFile voteFile, PersistentState persistent) {
     try {

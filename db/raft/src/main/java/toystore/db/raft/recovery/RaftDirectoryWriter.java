@@ -20,9 +20,12 @@ import toystore.db.raft.log.RaftLog;
 import toystore.db.raft.log.SegmentName;
 import toystore.db.raft.log.VoteFile;
 
-/** Creates Raft directories. After a crash, a directory is either complete or absent. */
+/**
+ * Creates Raft directories, which contain a member's vote, its member lists and its Raft log. After
+ * a crash, a directory is either complete or absent.
+ */
 final class RaftDirectoryWriter {
-  /** The size at which a copied log begins a new file. */
+  /** The size, in bytes, at which {@link #createCopy} begins a new segment file. */
   private static final int COPY_SEGMENT_BYTES = 4 << 20;
 
   private RaftDirectoryWriter() {}
@@ -81,7 +84,8 @@ final class RaftDirectoryWriter {
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
-    // Written last, because a log that begins after an installed state forgets its members.
+    // Write the members after the log. If the members file already existed and the copied log did
+    // not begin at index 0, RaftLog.open would mark the member list as unknown.
     writeVoteAndMembers(
         group,
         MemberHistory.of(members),
@@ -95,10 +99,10 @@ final class RaftDirectoryWriter {
     return new LogStorageException("the Raft directory " + directory + " cannot be created", e);
   }
 
-  /** Creates an empty directory beside the given one. */
+  /** Creates a temporary Raft directory without files, as a sibling of the given directory. */
   private static Path createTemporary(UUID group, Path directory) throws IOException {
     Path temporary = directory.resolveSibling(directory.getFileName() + ".new");
-    // An earlier attempt may have been interrupted.
+    // Delete the remains of an earlier attempt that was interrupted.
     DurableFiles.deleteTree(temporary);
     Files.createDirectories(RaftDirectory.currentDirectory(group, temporary));
     return temporary;

@@ -10,10 +10,10 @@ import toystore.db.raft.transport.RaftClient;
 import toystore.db.raft.transport.RaftConnection;
 
 /**
- * A leader's replication to one follower in one term. One thread keeps a connection open and sends
- * entries. Another thread reads the responses. If the connection ends or a response is overdue, the
- * replicator opens a new connection. It then repeats all entries that the follower has not
- * acknowledged. This is safe because AppendEntries is idempotent (Raft §5.3).
+ * Replicates a leader's log to one follower during one term. One thread keeps a connection open and
+ * sends entries. Another thread reads the responses. If the connection ends or a response is
+ * overdue, the replicator opens a new connection. It then resends all entries that the follower has
+ * not acknowledged. This is safe because AppendEntries is idempotent (Raft §5.3).
  */
 public final class FollowerReplicator {
   private static final System.Logger LOG = System.getLogger(FollowerReplicator.class.getName());
@@ -56,8 +56,8 @@ public final class FollowerReplicator {
   }
 
   /**
-   * The time between the last request that the follower answered and its response, or null if it
-   * has answered none.
+   * Returns the round-trip time of the last request that the follower answered, or null if it has
+   * not answered any request.
    */
   public @Nullable Long roundTripNanos() {
     return sender.roundTripNanos();
@@ -69,8 +69,8 @@ public final class FollowerReplicator {
   }
 
   /**
-   * Sends entries that were appended to the leader's log, and a heartbeat if a read round has
-   * started. Does not block.
+   * Sends entries that were appended to the leader's log. Also sends a heartbeat if a linearizable
+   * read needs the follower to confirm the leader. Does not block.
    */
   public void trySend() {
     sender.trySend();
@@ -102,9 +102,12 @@ public final class FollowerReplicator {
             .start(() -> receiveAll(connection));
         while (isInUse(connection)) {
           long pauseNanos = sender.sendAll();
-          // Do not sleep if another thread has left its entries to this thread because it could not
-          // take the sender's lock. Check the connection again: a wait for a lock also parks this
-          // thread, and so may have used up the wake-up that reported the end of the connection.
+          // Do not park if another thread failed to take the sender's lock and therefore relies on
+          // this thread to send its entries.
+          //
+          // Also check the connection again. When the connection ends, another thread unparks this
+          // thread. But waiting for a lock also parks this thread, so such a wait may have consumed
+          // that wake-up.
           if (!sender.isSendRequested() && isInUse(connection)) {
             LockSupport.parkNanos(pauseNanos);
           }

@@ -9,12 +9,16 @@ import toystore.db.raft.core.AppendEntriesResponse;
  * The progress of replication to one follower: which entry to send next, and which requests are in
  * flight. A request is in flight until its response arrives. Times are in nanoseconds.
  *
+ * <p>A <i>read round</i> is a number that the leader increments when a linearizable read needs the
+ * followers to confirm its leadership (see {@code ReadRounds}). A response confirms the round that
+ * was the latest when its request was built.
+ *
  * <p>Not thread-safe, except for {@link #oldestSent}.
  */
 final class ReplicationPipeline {
   static final long NONE = Long.MIN_VALUE;
 
-  /** The maximum number of requests in flight while entries are sent. */
+  /** The number of requests in flight at which the leader stops sending further entries. */
   private static final int WINDOW = 8;
 
   /**
@@ -26,7 +30,10 @@ final class ReplicationPipeline {
    * @param readRound the latest read round when the request was built
    */
   record InFlight(long prevIndex, long lastIndex, int bytes, long sentAt, long readRound) {
-    /** Whether a follower that received this request may respond like this. */
+    /**
+     * Returns whether this response is possible for this request. A follower cannot acknowledge an
+     * index beyond the request's last entry.
+     */
     boolean allows(AppendEntriesResponse response) {
       return !response.success() || response.matchIndex() <= lastIndex;
     }
@@ -38,14 +45,15 @@ final class ReplicationPipeline {
   private long matchIndex = -1;
 
   /**
-   * True until the follower's match index is known. While it is true, entries are sent only if no
-   * request is in flight.
+   * True while the leader is searching for the index up to which the follower's log matches its
+   * own: after a new connection or a rejection, until the follower accepts a request. While it is
+   * true, entries are sent only if no request is in flight.
    */
   private boolean probing;
 
   /**
-   * The number of requests in flight that were sent after a rejected request. The follower rejects
-   * these requests too.
+   * The number of requests that were already in flight when a rejection arrived, and are still
+   * unanswered. The follower rejects these requests too, so their rejections are ignored.
    */
   private int rejectionsToIgnore;
 
@@ -101,8 +109,8 @@ final class ReplicationPipeline {
   }
 
   /**
-   * Whether a heartbeat may be sent. The number of heartbeats to a follower that does not respond
-   * is limited.
+   * Returns whether a heartbeat may be sent. This limits the number of heartbeats that pile up for
+   * a follower that does not respond.
    */
   boolean maySendHeartbeat() {
     return inFlight.size() < 2 * WINDOW;
@@ -121,7 +129,7 @@ final class ReplicationPipeline {
     return oldestSent;
   }
 
-  /** The latest read round when the last request was built. */
+  /** Returns the read round that was the latest when the most recent request was built. */
   long readRound() {
     return readRound;
   }

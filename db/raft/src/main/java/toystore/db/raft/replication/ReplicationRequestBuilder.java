@@ -22,9 +22,10 @@ public final class ReplicationRequestBuilder {
   }
 
   /**
-   * See {@link ReplicationSource#nextRequest}.
+   * Builds the next request for a follower, as {@link ReplicationSource#nextRequest} describes.
    *
-   * @param readRound the latest read round
+   * @param readRound the number of the leader's latest round of confirmations for linearizable
+   *     reads (see {@code ReadRounds}); it is passed on in the result
    */
   public Request next(long nextIndex, int maxBytes, long readRound) {
     long base = log.base().index();

@@ -17,15 +17,20 @@ import toystore.db.raft.transport.RaftMessageCodec;
  * Sends entries and heartbeats to one follower over its current connection, and handles the
  * responses. Several threads may send; a lock serializes them.
  *
- * <p>A thread that has appended an entry to the leader's log also sends the entry, if sending
- * cannot block. Sending cannot block if all bytes in flight fit into the send buffer of the socket.
- * Therefore such a thread sends only while the bytes in flight are below a limit. The thread of the
+ * <p>A thread that has appended an entry to the leader's log also sends the entry, provided that
+ * sending cannot block. Bytes are <i>in flight</i> from when they are sent until their response
+ * arrives. Sending cannot block if all bytes in flight fit into the send buffer of the socket. So
+ * the appending thread sends only while the bytes in flight are below a limit. The thread of the
  * {@link FollowerReplicator}, called the replicator thread, sends all other entries.
+ *
+ * <p>The leader starts a <i>read round</i> when a linearizable read needs the followers to confirm
+ * its leadership (see {@code ReadRounds}). Each follower must then get a new request, which may be
+ * a heartbeat.
  */
 final class ReplicationSender {
   private static final System.Logger LOG = System.getLogger(ReplicationSender.class.getName());
 
-  /** The maximum number of bytes in flight when the sending thread must not block. */
+  /** The limit on the bytes in flight that applies when the sending thread must not block. */
   private static final int NON_BLOCKING_BYTES = 64 << 10;
 
   /** The maximum size of all entries in one request, in bytes. A single entry may be larger. */
@@ -107,7 +112,10 @@ final class ReplicationSender {
     return connection == candidate;
   }
 
-  /** Whether the last response that counts has accepted a request. */
+  /**
+   * Returns whether the follower has accepted a request on the latest connection, and has not
+   * rejected a request since.
+   */
   boolean isAccepted() {
     lock.lock();
     try {
@@ -142,8 +150,8 @@ final class ReplicationSender {
 
   /**
    * Sends new entries, and a heartbeat if a read round requires one, as long as sending cannot
-   * block. The replicator thread sends the remaining entries. The thread that handles the next
-   * response sends a heartbeat that could not be sent.
+   * block. The replicator thread sends the remaining entries. If the heartbeat cannot be sent yet,
+   * the thread that handles the next response sends it.
    */
   void trySend() {
     sendRequested.set(true);
@@ -166,8 +174,8 @@ final class ReplicationSender {
   }
 
   /**
-   * Whether another thread could not take the lock, and has left its entries to the replicator
-   * thread.
+   * Returns whether a call to {@link #trySend} could not take the lock, so that the replicator
+   * thread must send that caller's entries.
    */
   boolean isSendRequested() {
     return sendRequested.get();
@@ -200,10 +208,14 @@ final class ReplicationSender {
   }
 
   /**
-   * Whether a heartbeat is due because a read round has started since the last request. While a
-   * request is in flight, the heartbeat waits for its response, so that it serves all reads that
-   * start until then. A follower that fetches a state gets only the regular heartbeats, because
-   * each of them can start another attempt.
+   * Returns whether a heartbeat is due because a read round has started since the last request.
+   *
+   * <p>No such heartbeat is due while a request is in flight. It is delayed until the response
+   * arrives, so that one heartbeat serves all reads that start in the meantime.
+   *
+   * <p>No such heartbeat is due either while the follower is fetching the leader's data because it
+   * needs entries that the leader has deleted. That follower gets only the regular heartbeats,
+   * because each heartbeat can make it start another attempt to fetch the data.
    */
   private boolean isReadRoundDue() {
     return connection != null
@@ -222,7 +234,7 @@ final class ReplicationSender {
     while (connection != null
         && source.lastIndex() >= pipeline.nextIndex()
         && pipeline.maySendEntries()) {
-      // If requests are in flight, a response can arrive at any moment. The thread that handles the
+      // If requests are in flight, a response can arrive at any time. The thread that handles the
       // response then needs the lock that the current thread holds, so the current thread must not
       // block.
       boolean unlimited = mayBlock && pipeline.isEmpty();
@@ -288,7 +300,8 @@ final class ReplicationSender {
       } else if (pipeline.rejected(response, source.lastIndex())
           && kind == Kind.INSTALL_STATE
           && response.matchIndex() <= request.prevIndex()) {
-        // The follower is fetching a state, or its last attempt failed and it will retry.
+        // The follower needs entries that the leader has deleted. It is fetching the leader's data
+        // instead, or will retry a failed attempt. So send no entries for one heartbeat interval.
         pipeline.pauseUntil(System.nanoTime() + heartbeatNanos);
       }
     } finally {

@@ -4,7 +4,10 @@ import org.jspecify.annotations.Nullable;
 import toystore.db.raft.core.AppendEntriesResponse;
 import toystore.db.raft.transport.RaftConnection.Kind;
 
-/** The functions of a leader that the replication to a follower uses. */
+/**
+ * The operations of a leader that a {@link FollowerReplicator} needs to replicate the log to one
+ * follower.
+ */
 public interface ReplicationSource {
   /**
    * The next request for a follower.
@@ -16,21 +19,22 @@ public interface ReplicationSource {
    */
   @Nullable Request nextRequest(long nextIndex, int maxBytes);
 
-  /** Called when a follower has reported that it still works on a request. */
+  /** Called when a follower has reported that it is alive and still working on a request. */
   void followerBusy(String follower);
 
   /**
-   * Handles a response.
+   * Handles a follower's response.
    *
-   * @param readRound the latest read round when the request was sent
-   * @return false if the response is impossible or to an earlier leader; the connection must then
-   *     be closed
+   * @param readRound the value of {@link #readRound()} when the request was built
+   * @return false if the response is impossible, or if this member's leadership in this term has
+   *     ended; the caller must then close the connection
    */
   boolean handleResponse(String follower, AppendEntriesResponse response, long readRound);
 
   /**
-   * The latest round of {@link toystore.db.raft.core.ReadRounds}. Each follower must get a request
-   * that was sent after this round started.
+   * Returns the number of the latest read round. The leader starts a round when a linearizable read
+   * needs the followers to confirm its leadership ({@link toystore.db.raft.core.ReadRounds}). Each
+   * follower must then get a request that is sent after the round started.
    */
   long readRound();
 
@@ -40,7 +44,10 @@ public interface ReplicationSource {
   /** Whether the entry at this index is longer than this number of bytes. */
   boolean isLarger(long index, int bytes);
 
-  /** Applies the entries that were committed, and completes the reads that were confirmed. */
+  /**
+   * Applies the entries that were committed, and completes the linearizable reads for which a
+   * majority has confirmed the leader.
+   */
   void applyCommitted();
 
   /** Called when replication cannot continue, for example because the log cannot be read. */
@@ -49,8 +56,8 @@ public interface ReplicationSource {
   /**
    * An encoded request.
    *
-   * @param nextIndex index of the entry after the last one in the request
-   * @param readRound the latest read round when the request was built
+   * @param nextIndex index of the entry that follows the last entry in the request
+   * @param readRound the value of {@link ReplicationSource#readRound()} when the request was built
    */
   record Request(Kind kind, byte[] message, long nextIndex, long readRound) {}
 }

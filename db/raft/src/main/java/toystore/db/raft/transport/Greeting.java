@@ -15,28 +15,36 @@ import toystore.db.raft.core.MemberList;
 import toystore.db.raft.core.MemberListCodec;
 
 /**
- * What a member sends first on each connection that it opens. The receiver closes the connection if
- * the sender is not another member of its group, or looks for another member.
+ * The first message that a member sends on each connection that it opens. The receiver closes the
+ * connection if the sender is not another member of its group, or if the sender meant to reach a
+ * different member.
  *
- * <p>The greeting contains the members with which the sender's group was created, and the members
- * that count now. Members of groups that were created with different members never work together:
- * two majorities of different lists may have no common member.
+ * <p>The greeting contains two member lists: the members with which the sender's group was created,
+ * and the current members. A receiver refuses a sender whose group was created with different
+ * members, because majorities of two different lists may have no member in common.
  *
- * <p>The name of the receiver matters because the address of a member may be wrong in the settings.
- * A leader would otherwise count the copies of one follower twice.
+ * <p>The greeting contains the receiver's name because a member's address in the settings may be
+ * wrong. Without this check, a leader could reach the same follower under two names, and count that
+ * follower's acknowledgements twice.
  *
  * @param group the id of the sender's group
- * @param members the first and the last list of members that the sender knows
+ * @param members the sender's first and last member lists
  * @param sender the name of the sender
  * @param receiver the name of the member that the sender wants to reach
  */
 record Greeting(UUID group, MemberHistory members, String sender, String receiver) {
-  /** "TOY" and the version of this protocol, in one byte. */
+  /**
+   * The first four bytes of a greeting: the letters "TOY", followed by one byte with the version of
+   * this protocol.
+   */
   private static final int PROTOCOL = 0x544f5904;
 
   private static final int VERSION_BITS = 8;
 
-  /** Enough for a hundred members. */
+  /**
+   * The maximum size of the encoded member lists in a greeting, in bytes. This is enough for a
+   * hundred members.
+   */
   private static final int MAX_LIST_BYTES = 30_000;
 
   /** How long a member waits for a greeting. */
@@ -53,7 +61,10 @@ record Greeting(UUID group, MemberHistory members, String sender, String receive
       this.sender = sender;
     }
 
-    /** The name in the greeting. Empty if the greeting is of another version. */
+    /**
+     * Returns the name of the refused sender. The name is empty if the greeting has another
+     * protocol version.
+     */
     String sender() {
       return sender;
     }
@@ -76,13 +87,13 @@ record Greeting(UUID group, MemberHistory members, String sender, String receive
   }
 
   /**
-   * Waits for a greeting.
+   * Waits for a greeting, and checks it.
    *
-   * @param group the group with all members whose names the receiver knows
-   * @param own the lists of members that the receiver knows
+   * @param group the receiver's group, with all members from which the receiver accepts messages
+   * @param own the receiver's member lists
    * @return the greeting of another member of the group
-   * @throws RefusedException if the greeting comes from a member of another version, or does not
-   *     fit this member
+   * @throws RefusedException if the sender uses another protocol version, is not another member of
+   *     this group, or meant to reach a different member
    * @throws IOException if no greeting arrives in time
    */
   static Greeting receive(RaftConnection from, LogGroup group, MemberHistory own)
@@ -108,7 +119,8 @@ record Greeting(UUID group, MemberHistory members, String sender, String receive
             new UUID(id.getLong(), id.getLong()), members(from, deadline), sender, receiver);
     String refusal = greeting.refusalBy(group, own);
     if (refusal != null) {
-      // The name of a stranger may contain any characters.
+      // An unknown sender's name may contain any characters. Replace the unprintable ones, because
+      // the name is logged.
       String printable = sender.replaceAll("\\P{Graph}", "?");
       throw new RefusedException(printable, printable + " on " + from.remoteHost() + " " + refusal);
     }
@@ -127,7 +139,10 @@ record Greeting(UUID group, MemberHistory members, String sender, String receive
     }
   }
 
-  /** The sender as its last list names it, or null if this list does not contain the sender. */
+  /**
+   * Returns the sender's own entry in the last member list of this greeting, or null if that list
+   * does not contain the sender.
+   */
   @Nullable Member senderInList() {
     return Member.named(sender, members.latest().members());
   }
@@ -169,7 +184,10 @@ record Greeting(UUID group, MemberHistory members, String sender, String receive
         : "is not in the list of the other members of " + self;
   }
 
-  /** Whether the sender was added to the group by an entry that the receiver does not have yet. */
+  /**
+   * Returns whether the sender was added to the group by a log entry that the receiver does not
+   * have yet.
+   */
   private boolean wasAddedSince(MemberHistory own, String self) {
     return !sender.equals(self)
         && senderInList() != null

@@ -1,8 +1,9 @@
 package toystore.db.raft.transport;
 
 /**
- * A leader's notice that its log no longer holds the entries that a follower needs next. The
- * follower must fetch the leader's state instead.
+ * A leader's notice that it has already deleted the log entries that a follower needs next. The
+ * follower must fetch the data of the leader's state machine instead. This message takes the role
+ * of Raft's InstallSnapshot, but carries no data itself.
  *
  * @param firstIndex index of the first entry in the leader's log
  */

@@ -28,9 +28,9 @@ import toystore.db.raft.transport.RaftConnection.Frame;
 import toystore.db.raft.transport.RaftConnection.Kind;
 
 /**
- * Calls other members. A leader sends its entries and heartbeats to each follower over a separate
- * connection ({@link #connect}). All other calls send one request, wait for its response, and keep
- * the connection for the next call.
+ * Sends requests to other members. A leader sends its entries and heartbeats to each follower over
+ * a dedicated connection ({@link #connect}). Every other call sends one request, waits for the
+ * response, and keeps the connection open for the next call.
  */
 public final class RaftClient implements Closeable {
   private static final System.Logger LOG = System.getLogger(RaftClient.class.getName());
@@ -42,7 +42,10 @@ public final class RaftClient implements Closeable {
   private final @Nullable SSLContext tls;
   private final Map<Member, Deque<RaftConnection>> idle = new ConcurrentHashMap<>();
 
-  /** The members whose last certificate was not valid. */
+  /**
+   * The members that presented an invalid certificate, and to which no connection has succeeded
+   * since. The warning is logged only once for each of them.
+   */
   private final Set<Member> refused = ConcurrentHashMap.newKeySet();
 
   private volatile boolean closed;
@@ -50,8 +53,9 @@ public final class RaftClient implements Closeable {
   /**
    * Creates a client without connections.
    *
-   * @param timeoutMs how long a call waits for its response, without the extra time of the patience
-   * @param members returns the lists of members that this member knows
+   * @param timeoutMs how long a call normally waits for its response
+   * @param patience supplies extra time that is added to the timeout while machines are slow
+   * @param members supplies this member's member lists, which it sends when it opens a connection
    * @param tls the certificates of this member, or null for connections without encryption
    */
   public RaftClient(
@@ -67,7 +71,10 @@ public final class RaftClient implements Closeable {
     this.tls = tls;
   }
 
-  /** How long a call that begins now waits for its response. */
+  /**
+   * Returns how long a call that begins now waits for its response, including the extra time for
+   * slow machines.
+   */
   public int timeoutMs() {
     return timeoutMs + (int) TimeUnit.NANOSECONDS.toMillis(patience.extraNanos());
   }
@@ -95,7 +102,7 @@ public final class RaftClient implements Closeable {
       return connection;
     } catch (SSLException e) {
       String reason = EncryptedSockets.refusal(e);
-      // This member tries again and again. Log only the first attempt.
+      // This member keeps retrying the connection, so log only the first failure.
       if (reason != null && refused.add(member)) {
         LOG.log(Level.WARNING, "the certificate of {0} is not valid: {1}", member.name(), reason);
       }
@@ -142,8 +149,8 @@ public final class RaftClient implements Closeable {
   }
 
   /**
-   * Asks another member for the members of the group as of a committed entry. Returns null if the
-   * other member is not certain.
+   * Asks another member for the member list that was in effect at a committed entry. Returns null
+   * if the other member cannot be sure of that list.
    */
   public @Nullable MemberHistory membersAsOf(Member member, LogPosition committed)
       throws IOException {

@@ -27,10 +27,11 @@ import toystore.db.raft.core.MemberHistory;
  * byte) and the message ({@link RaftMessageCodec}).
  *
  * <p>A connection is encrypted if the members have certificates. Each side then checks that the
- * certificate of the other side contains the name in the greeting.
+ * other side's certificate contains the name that the greeting gives for that side.
  *
- * <p>A leader can send without blocking also under TLS, because at most 64 KiB are in flight and
- * the send buffer has 256 KiB ({@code EncryptedConnectionTest}).
+ * <p>Some of a leader's threads must not block when they send. They send only while at most 64 KiB
+ * are unacknowledged, and the socket's send buffer has 256 KiB. So they do not block even with the
+ * overhead of TLS, as {@code EncryptedConnectionTest} checks.
  */
 public final class RaftConnection implements Closeable {
   /** The kind of a message. A response has the kind of its request. */
@@ -41,16 +42,19 @@ public final class RaftConnection implements Closeable {
     INSTALL_STATE(4),
     COMMIT_INDEX(5),
 
-    /** Says that the sender is alive and still works on the request. The response follows. */
+    /**
+     * Tells the leader that the follower is alive and still working on a request. The real response
+     * follows later.
+     */
     BUSY(6),
 
     /** Asks a follower whether it accepts leadership. */
     MAY_LEAD(7),
 
-    /** Asks for the members of the group as of an index. */
+    /** Asks for the member list that was in effect at a given log position. */
     MEMBERS(8);
 
-    /** Each call of values() would copy the array. */
+    /** All kinds. They are cached because each call of {@code values()} copies the array. */
     private static final Kind[] ALL = values();
 
     private final int code;
@@ -74,30 +78,36 @@ public final class RaftConnection implements Closeable {
   private static final int HEADER_BYTES = LengthPrefix.BYTES + 1;
   private static final LengthPrefix MESSAGE_LENGTH = new LengthPrefix(0, 16 << 20);
 
-  /** How long to wait for each message with which two members begin an encrypted connection. */
+  /** How long to wait for each message of the TLS handshake, in milliseconds. */
   private static final int HANDSHAKE_MS = 10_000;
 
   /**
-   * More than the maximum number of bytes in flight when the sending thread must not block. TLS
-   * adds 22 bytes to each record of up to 16 KiB, so this is also enough for an encrypted
-   * connection.
+   * The size of the socket's send buffer. A thread that must not block sends only while at most 64
+   * KiB are unacknowledged, so the buffer must be larger than that. TLS adds only 22 bytes to each
+   * record of up to 16 KiB, so this size is also enough for an encrypted connection.
    */
   private static final int SEND_BUFFER_BYTES = 256 << 10;
 
-  /** The connection below the encryption. Closing it also ends a write that is blocked. */
+  /**
+   * The plain TCP socket, underneath TLS if the connection is encrypted. Closing this socket also
+   * aborts a blocked write.
+   */
   private final Socket socket;
 
   private final DataInputStream in;
   private final OutputStream out;
 
-  /** Used by the receiving thread only. */
+  /** The buffer for the header of a received frame. Only the receiving thread uses it. */
   private final byte[] receivedHeader = new byte[HEADER_BYTES];
 
   private @Nullable Greeting greeting;
 
   /**
-   * @param socket the connection
-   * @param encrypted the encrypted connection over {@code socket}, or {@code socket} itself
+   * Wraps a connected socket.
+   *
+   * @param socket the plain TCP socket
+   * @param encrypted the TLS socket on top of {@code socket}, or {@code socket} itself if the
+   *     connection is not encrypted
    */
   private RaftConnection(Socket socket, Socket encrypted) throws IOException {
     this.socket = socket;
@@ -134,12 +144,12 @@ public final class RaftConnection implements Closeable {
   }
 
   /**
-   * Waits for the greeting on an accepted connection.
+   * Waits for the greeting on an accepted socket, checks it, and returns the connection.
    *
-   * @param group the group with all members whose names the receiver knows
-   * @param members the lists of members that the receiver knows
+   * @param group this member's group, with all members from which this member accepts messages
+   * @param members this member's member lists
    * @param tls the certificates of this member, or null for a connection without encryption
-   * @throws Greeting.RefusedException if the receiver refuses the sender of the greeting
+   * @throws Greeting.RefusedException if this member refuses the sender of the greeting
    * @throws IOException if no greeting arrives in time
    */
   static RaftConnection accept(
@@ -157,19 +167,25 @@ public final class RaftConnection implements Closeable {
     return connection;
   }
 
-  /** Like the other method, for members without certificates that have never changed. */
+  /**
+   * Like {@link #accept(Socket, LogGroup, MemberHistory, SSLContext)}, but without encryption, and
+   * for a group that still has its original members.
+   */
   public static RaftConnection accept(Socket socket, LogGroup group) throws IOException {
     return accept(socket, group, MemberHistory.of(group.members()), null);
   }
 
   /**
-   * The greeting of the other side, or null on the side of the member that opened the connection.
+   * Returns the greeting that the other side has sent, or null if this side opened the connection.
    */
   @Nullable Greeting greeting() {
     return greeting;
   }
 
-  /** The name in the greeting. Empty on the side of the member that opened this connection. */
+  /**
+   * Returns the name of the member that sent the greeting, or an empty string if this side opened
+   * the connection.
+   */
   String sender() {
     return greeting == null ? "" : greeting.sender();
   }
@@ -214,11 +230,11 @@ public final class RaftConnection implements Closeable {
   }
 
   /**
-   * Reads exactly this many bytes, which are not a frame.
+   * Reads exactly this many raw bytes, without a frame header. The greeting is read this way.
    *
    * @param deadline the time by which all bytes must have arrived, as a value of {@link
    *     System#nanoTime}
-   * @throws IOException if the connection ends before, or the deadline passes
+   * @throws IOException if the connection ends or the deadline passes before all bytes have arrived
    */
   byte[] read(int length, long deadline) throws IOException {
     byte[] bytes = new byte[length];

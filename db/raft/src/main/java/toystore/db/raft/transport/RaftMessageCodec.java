@@ -21,8 +21,9 @@ import toystore.db.raft.core.RequestVoteResponse;
  * Encodes and decodes the messages between members. Numbers take eight bytes. A name is preceded by
  * its length in one byte. Entries have the encoding of {@link LogEntry}.
  *
- * <p>A message with an impossible number, such as a negative term, does not decode. The class
- * {@code Raft} rejects numbers that are impossible only in its current state.
+ * <p>Decoding fails if a message contains a number that can never be valid, such as a negative
+ * term. The class {@code Raft} checks for numbers that are invalid only in the member's current
+ * state.
  */
 public final class RaftMessageCodec {
   private static final int MAX_NAME_BYTES = 255;
@@ -126,7 +127,8 @@ public final class RaftMessageCodec {
           long minTerm = prevLog.term();
           LogEntry entry = LogEntry.read(in);
           while (entry != null) {
-            // After the largest index, the next one would be negative.
+            // The entries must have consecutive indexes. Also reject a negative index, which
+            // ++index would match after an overflow.
             if (entry.isSegmentHeader() || entry.index() < 0 || entry.index() != ++index) {
               throw new IOException("entry " + entry.index() + " instead of entry " + index);
             }
@@ -241,7 +243,10 @@ public final class RaftMessageCodec {
     return decode(message, RaftMessageCodec::position);
   }
 
-  /** Encodes lists of members as text. The text is empty if they are not known. */
+  /**
+   * Encodes member lists as text. Encodes null, which means that the lists are unknown, as an empty
+   * message.
+   */
   static byte[] encode(@Nullable MemberHistory members) {
     return members == null ? new byte[0] : MemberListCodec.encode(members).getBytes(UTF_8);
   }

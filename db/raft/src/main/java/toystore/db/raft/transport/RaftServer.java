@@ -32,10 +32,12 @@ import toystore.db.raft.transport.RaftConnection.Frame;
 import toystore.db.raft.transport.RaftConnection.Kind;
 
 /**
- * Accepts the connections of other members, and serves each connection on a separate thread. The
- * number of connections that have not sent their greeting is limited. When the limit is exceeded,
- * the server closes the oldest of them, because a member sends its greeting at once. The number of
- * connections of each member is also limited.
+ * Accepts the connections of other members, and serves each connection on a separate thread.
+ *
+ * <p>The first message on a connection is a {@link Greeting}, which identifies the sender. The
+ * server limits the number of connections that have not sent their greeting yet. When the limit is
+ * exceeded, the server closes the oldest of these connections, because a real member sends its
+ * greeting at once. The server also limits the number of connections from each member.
  */
 public final class RaftServer implements Closeable {
   private static final System.Logger LOG = System.getLogger(RaftServer.class.getName());
@@ -43,7 +45,10 @@ public final class RaftServer implements Closeable {
   private static final int MAX_WITHOUT_GREETING = 32;
   private static final int MAX_REFUSED = 100;
 
-  /** The maximum number of connections of one member. Each occupies a thread, and a few suffice. */
+  /**
+   * The maximum number of connections from one member. Each connection occupies a thread, and a
+   * member needs only a few connections.
+   */
   private static final int MAX_OF_ONE_MEMBER = 128;
 
   private final LogGroup group;
@@ -57,7 +62,10 @@ public final class RaftServer implements Closeable {
   /** The name of the member that opened each connection. */
   private final Map<Socket, String> senders = new ConcurrentHashMap<>();
 
-  /** The senders whose last greeting was refused. */
+  /**
+   * The names or hosts of the senders whose last connection was refused. A refusal is logged only
+   * once for each of them.
+   */
   private final Set<String> refused = ConcurrentHashMap.newKeySet();
 
   private CompletableFuture<Boolean> acceptEnded = CompletableFuture.completedFuture(true);
@@ -98,7 +106,8 @@ public final class RaftServer implements Closeable {
       try {
         startServing(socket.accept());
       } catch (IOException | RuntimeException | OutOfMemoryError e) {
-        // The process may lack file descriptors or memory for a thread, but only for a while.
+        // The process may have run out of file descriptors, or of memory for a new thread. Such a
+        // shortage is temporary, so keep accepting connections.
         if (!closed) {
           LOG.log(Level.WARNING, "a connection could not be accepted", e);
           pauseBeforeRetry();
@@ -115,7 +124,8 @@ public final class RaftServer implements Closeable {
       RaftConnection.enableKeepAlive(socket);
       Thread thread =
           Thread.ofPlatform().daemon().name("raft-serve").unstarted(() -> serve(socket));
-      // close() may have closed the other connections before this one was added.
+      // Check after adding the socket. close() may have run before the socket was added, and then
+      // has not closed it.
       if (!closed) {
         thread.start();
         started = true;
@@ -148,7 +158,10 @@ public final class RaftServer implements Closeable {
     senders.remove(socket);
   }
 
-  /** Without a pause, this thread would use a whole processor while no descriptor is available. */
+  /**
+   * Sleeps briefly after a failed accept. Without the pause, this thread would spin on a whole
+   * processor while no file descriptor is available.
+   */
   private static void pauseBeforeRetry() {
     try {
       Thread.sleep(10);
@@ -164,12 +177,12 @@ public final class RaftServer implements Closeable {
         respond(peer, peer.receive());
       }
     } catch (IOException e) {
-      // The connection of a LeaderFailureDetector also ends with this exception, because it sends
-      // nothing.
+      // This is normal for the connection of a LeaderFailureDetector. It never sends a greeting, so
+      // it always ends with this exception.
       LOG.log(Level.DEBUG, "a connection of another member has ended", e);
     } catch (UncheckedIOException e) {
-      // The failure was already reported. Close the connection, because later frames depend on the
-      // frame that failed.
+      // The handler has already reported its failure. Close the connection, because later frames
+      // depend on the frame that failed.
       LOG.log(Level.WARNING, "a request of another member could not be carried out", e);
     } finally {
       remove(socket);
@@ -205,7 +218,10 @@ public final class RaftServer implements Closeable {
     }
   }
 
-  /** The sender tries again and again, so this method logs only the first attempt. */
+  /**
+   * Logs a refused connection. A refused sender keeps retrying, so only its first refusal is
+   * logged.
+   */
   private void logRefusal(String sender, @Nullable String reason) {
     if (refused.size() < MAX_REFUSED && refused.add(sender)) {
       LOG.log(Level.WARNING, "a connection was refused: {0}", reason);
@@ -282,7 +298,10 @@ public final class RaftServer implements Closeable {
     }
   }
 
-  /** The port stays in use until the thread that accepts connections has noticed the end. */
+  /**
+   * Waits up to one second for the accepting thread to end. The port stays in use until that thread
+   * has noticed that the listener is closed.
+   */
   private void awaitFreePort() {
     try {
       var _ = acceptEnded.get(1, TimeUnit.SECONDS);

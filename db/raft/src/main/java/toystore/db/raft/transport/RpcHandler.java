@@ -11,8 +11,8 @@ import toystore.db.raft.core.RequestVote;
 import toystore.db.raft.core.RequestVoteResponse;
 
 /**
- * Handles the requests of other members. Each method may block. {@link RaftServer} calls it on the
- * thread that serves the connection.
+ * Handles the requests of other members. {@link RaftServer} calls the methods on the thread that
+ * serves the connection. Each method may block.
  */
 public interface RpcHandler {
   /**
@@ -22,7 +22,11 @@ public interface RpcHandler {
    */
   AppendEntriesResponse handleAppendEntries(AppendEntries request, Runnable reportBusy);
 
-  /** Called after each response to {@link AppendEntries} was sent. */
+  /**
+   * Called after each response to {@link AppendEntries} was sent.
+   *
+   * @param reportBusy informs the leader that this process is alive, in case this method takes long
+   */
   void appendEntriesResponseSent(Runnable reportBusy);
 
   AppendEntriesResponse handleInstallState(InstallState request);
@@ -38,15 +42,25 @@ public interface RpcHandler {
   /** Returns the commit index for a linearizable read on the follower that asks. */
   CommitIndexResponse handleCommitIndexRequest(String follower);
 
-  /** The lists of members that this member knows. */
+  /**
+   * Returns the member lists that this member has recorded, from the group's first list to the
+   * current list.
+   */
   MemberHistory members();
 
   /** The other members whose messages this member accepts. */
   List<Member> knownMembers();
 
-  /** Called with each member whose greeting was accepted, and whose list names this member. */
+  /**
+   * Makes this member accept messages from the sender. The server calls this method after it has
+   * accepted a greeting (the first message on a connection), if the sender appears in the current
+   * member list of its own greeting.
+   */
   void introduce(Member sender);
 
-  /** Returns the members of the group as of a committed entry, or null if they are not certain. */
+  /**
+   * Returns the group's first member list and the list that was in effect at a committed entry.
+   * Returns null if this member cannot be sure of these lists.
+   */
   @Nullable MemberHistory membersAsOf(LogPosition committed);
 }
