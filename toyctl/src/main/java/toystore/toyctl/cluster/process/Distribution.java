@@ -49,7 +49,10 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
           Role.ORDER, "toystore.order.OrderMain",
           Role.FRONTEND, "toystore.frontend.FrontendMain");
 
-  /** The JVM options of toyctl. {@code bin/toyctl} has the same options and explains each. */
+  /**
+   * The JVM options of toyctl. The script {@code bin/toyctl} has the same options and explains each
+   * of them.
+   */
   public static final List<String> JVM =
       List.of(
           "-XX:TieredStopAtLevel=1",
@@ -61,7 +64,7 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
     mains = Map.copyOf(mains);
   }
 
-  /** The distribution to which {@code bin/toyctl} belongs. */
+  /** Returns the distribution whose {@code bin/toyctl} has started this process. */
   public static Distribution installed() {
     String home = System.getProperty(HOME);
     if (home == null) {
@@ -76,7 +79,10 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
     return new Distribution(Path.of(home), allIn(lib), MAINS);
   }
 
-  /** The class path of toyctl, if it starts with these caches. */
+  /**
+   * Returns the class path for a toyctl process. A process that uses or writes ahead-of-time (AOT)
+   * caches gets the jar that {@link #writeClassPathJar} writes.
+   */
   String classPathWith(AotCaches caches) {
     return caches.use() != AotCaches.Use.NEITHER && hasOnlyItsJars()
         ? classPathJar().toString()
@@ -88,9 +94,9 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
   }
 
   /**
-   * Writes a jar whose manifest lists all jars of {@link #lib}. A JVM accepts an AOT cache only if
-   * the class path has the same order as in the training, and the order of {@code lib/*} can change
-   * when the distribution is copied.
+   * Writes a jar whose manifest lists all jars of {@link #lib} in a fixed order. A JVM accepts an
+   * AOT cache only if the class path has the same order as in the training run that made the cache.
+   * The order of {@code lib/*} can change when the distribution is copied.
    */
   public void writeClassPathJar() throws IOException {
     Manifest manifest = new Manifest();
@@ -106,7 +112,8 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (ZipOutputStream jar = new ZipOutputStream(bytes)) {
       ZipEntry entry = new ZipEntry(JarFile.MANIFEST_NAME);
-      // The same jars result in the same bytes, so the caches of other engines stay valid.
+      // With a fixed timestamp, the same list of jars always gives the same bytes. Rewriting this
+      // jar for one engine therefore does not invalidate the AOT caches of another engine.
       entry.setTimeLocal(LocalDateTime.of(2000, 1, 1, 0, 0));
       jar.putNextEntry(entry);
       manifest.write(jar);
@@ -141,8 +148,9 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
   }
 
   /**
-   * The first words of a JVM's command line. A JDK after 25 may have dropped an option, and then
-   * ignores it. The JDK 25 knows them all, so it still refuses a typing error in the settings.
+   * Returns the beginning of a JVM's command line. A JDK newer than 25 is told to ignore unknown
+   * options, because it may have dropped an option that the store uses. JDK 25 supports all these
+   * options, so there the check stays on and catches a mistyped JVM option in the settings.
    *
    * @return a list that the caller can extend
    */
@@ -154,7 +162,10 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
     return command;
   }
 
-  /** The Java of this process. If an update has removed that one, the launcher finds another. */
+  /**
+   * Returns the {@code java} executable of this process. If a JDK update has removed that file,
+   * asks {@code bin/toyctl} to find another JDK.
+   */
   private String javaExecutable() {
     Path own = Path.of(System.getProperty("java.home"), "bin", "java");
     if (Files.isExecutable(own)) {
@@ -175,8 +186,9 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
   }
 
   /**
-   * The class path of a node: the jar of its service, whose manifest lists the libraries that it
-   * needs. The libraries of Ratis are at the end, so that the AOT cache of the others stays valid.
+   * Returns the class path of a node. It consists of the jar of the node's service, whose manifest
+   * lists the libraries that the service needs. The Ratis libraries, if needed, are appended at the
+   * end, so that an AOT cache that was made without them stays valid.
    */
   String classPath(Role role, ReplicationSettings.Engine engine) {
     String service = hasOnlyItsJars() ? serviceJar(role).toString() : classPath;
@@ -186,7 +198,8 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
   }
 
   /**
-   * The class path of a shared process. It begins with the front end's, whose AOT cache so fits.
+   * Returns the class path of a process that runs several nodes. It begins with the class path of
+   * the front end, so that the process can use the front end's AOT cache.
    */
   String sharedClassPath(ReplicationSettings.Engine engine) {
     return String.join(
@@ -203,7 +216,7 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
         return jar;
       }
     } catch (IOException _) {
-      // A build is replacing the jars at this moment.
+      // A build is currently replacing the jars.
     }
     throw new ToyctlException(
         ExitCode.FAILED, "distribution", lib().resolve(pattern) + " is missing", "toyctl build");
@@ -222,7 +235,10 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
     return directory(home).resolve("lib");
   }
 
-  /** An unpacked archive has the files in its top directory, and a checkout where Maven writes. */
+  /**
+   * Returns the directory that contains {@code lib/}. In an unpacked distribution archive, this is
+   * the home directory itself. In a source tree, it is Maven's output directory.
+   */
   private static Path directory(Path home) {
     return Files.isDirectory(home.resolve("lib")) ? home : home.resolve("toyctl/target/dist");
   }
@@ -263,7 +279,8 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
   }
 
   /**
-   * The AOT cache of a shared process, which only {@code toyctl train} for such a store creates.
+   * Returns the AOT cache for a process that runs several nodes. This cache exists only after a
+   * user has run {@code toyctl train} for a store with {@code jvm.one-process}.
    */
   public AotCaches sharedAotCaches(ReplicationSettings.Engine engine) {
     AotCaches roles = aotCaches(engine);
@@ -272,14 +289,18 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
   }
 
   /**
-   * Whether a store with this engine must still run the long training. A distribution without any
-   * AOT caches needs none, because somebody has built it without them on purpose.
+   * Returns whether the AOT caches for this engine still need a training run under load. Returns
+   * false if the distribution has no valid AOT caches at all, because that is taken to mean that
+   * somebody has built it without them on purpose.
    */
   public boolean lacksAotCaches(ReplicationSettings.Engine engine) {
     return aotCaches().areCurrent() && !aotCaches(engine).haveProfiles();
   }
 
-  /** The files and directories that another host needs, as far as they exist. */
+  /**
+   * Returns the files and directories that must be copied to install this distribution on another
+   * host. Omits those that do not exist.
+   */
   public List<Path> parts() {
     return Stream.concat(
             Stream.of("LICENSE", "bin", "config", "docs", "grafana").map(home::resolve),
@@ -288,7 +309,7 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
         .toList();
   }
 
-  /** The file with the products of a new catalog. */
+  /** Returns the default file with the products of a new catalog. */
   public Path shippedCatalog() {
     return home.resolve("config").resolve("catalog.csv");
   }

@@ -8,11 +8,17 @@ import java.util.ArrayList;
 import java.util.List;
 import toystore.toyctl.cluster.datadir.RunFiles;
 
-/** Finds the nodes of this host that were started before the jars were built. */
+/**
+ * Finds the nodes of this host that still run old code, because they were started before the latest
+ * build of the jars.
+ */
 public final class EarlierBuild {
   private EarlierBuild() {}
 
-  /** One sentence if there are such nodes, and otherwise none. */
+  /**
+   * Returns one warning that lists the nodes with old code, or an empty list if there are no such
+   * nodes.
+   */
   public static List<String> warnings(Distribution distribution, Path data) {
     RunFiles runs = new RunFiles(data);
     List<String> earlier = new ArrayList<>();
@@ -24,7 +30,7 @@ public final class EarlierBuild {
         }
       }
     } catch (IOException _) {
-      // A build is replacing the jars at this moment, or a node is stopping.
+      // A build is currently replacing the jars, or a node is stopping.
       return List.of();
     }
     return earlier.isEmpty()
@@ -36,12 +42,19 @@ public final class EarlierBuild {
   }
 
   /**
-   * The jars tell nothing, because the launcher dates them back. Every build replaces their
-   * directory, and one of other sources also their checksum, which an archive lacks. A time in the
-   * future does not count, because no restart would end the warning.
+   * Returns the time of the latest build that changed the code, in milliseconds since 1970.
+   *
+   * <p>The modification times of the jars are useless, because {@code bin/toyctl} resets them to a
+   * fixed date. So this method uses the time of the directory {@code lib}, which every build
+   * replaces. To ignore a rebuild of unchanged sources, it uses the time of the checksum file
+   * {@code sources} if that is earlier. A build rewrites this file only if the sources have
+   * changed. An unpacked distribution archive has no such file.
+   *
+   * <p>Returns 0 if the time is in the future, because restarting the nodes would then not clear
+   * the warning.
    */
   private static long builtAt(Path lib) throws IOException {
-    // A copy can keep the time of modification, but not this one.
+    // Use ctime, because copying a directory can preserve its modification time, but not its ctime.
     long built = ((FileTime) Files.getAttribute(lib, "unix:ctime")).toMillis();
     Path sources = lib.resolveSibling("sources");
     if (Files.exists(sources)) {

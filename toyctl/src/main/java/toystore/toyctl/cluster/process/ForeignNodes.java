@@ -20,8 +20,10 @@ import toystore.toyctl.cluster.datadir.RunFiles;
 import toystore.toyctl.cluster.datadir.ServedDirectory;
 
 /**
- * Finds nodes that listen on the ports of a store but serve another data directory, such as the
- * original of a copy. They would obey its requests, and take its replicas for their own.
+ * Finds <em>foreign</em> nodes: nodes that listen on the ports of this store but serve another data
+ * directory. This happens, for example, if this directory is a copy and the original store still
+ * runs. Foreign nodes would execute the commands that are meant for this store, and would treat
+ * this store's replicas as members of their own groups.
  */
 public final class ForeignNodes {
   private final StoreConfig config;
@@ -38,7 +40,8 @@ public final class ForeignNodes {
   }
 
   /**
-   * Describes the first foreign node. Only nodes without a known process are asked.
+   * Returns an exception that describes the first foreign node, or empty if there is none. Skips
+   * each node whose process is known to belong to this data directory.
    *
    * @param limit how long each node may take to answer
    */
@@ -83,14 +86,21 @@ public final class ForeignNodes {
         && NodePorts.isLocal(node);
   }
 
-  /** If the default directory has no store on these ports, the user means whoever listens there. */
+  /**
+   * Returns whether the data directory identifies the store that the user means. It does not if it
+   * is the default directory and contains no store on these ports. The user then means whichever
+   * store listens on the ports, so no node is foreign.
+   */
   private boolean selectsTheStore() {
     RecordedSettings recorded = ClusterFile.read(data);
     return !data.equals(Distribution.defaultData())
         || (recorded != null && recorded.portBase() == config.portBase());
   }
 
-  /** One computer can be several hosts of a store, each with a directory of its own. */
+  /**
+   * Returns the hosts whose nodes use this data directory. One computer can act as several hosts of
+   * a store, each with its own data directory.
+   */
   private List<String> hostsOfTheDirectory() {
     List<String> hosts = config.nodes().stream().map(Node::host).distinct().toList();
     return hosts.size() == 1 && !Files.exists(NodeChanges.file(data))

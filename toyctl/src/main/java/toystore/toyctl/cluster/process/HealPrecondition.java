@@ -19,16 +19,22 @@ import toystore.toyctl.cluster.datadir.RunFiles;
 import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.nodes.WaitReason;
 
-/** Checks whether a node can be healed, before toyctl starts the node. */
+/**
+ * Checks whether a replica can be healed, before toyctl starts it. A heal makes the replica rejoin
+ * its group and copy lost data from the other replicas.
+ */
 final class HealPrecondition {
-  /** A replica on a busy host can take seconds to answer. */
+  /**
+   * The time limit of a status request. It is long because a replica on a busy host can take
+   * seconds to answer.
+   */
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
 
   private HealPrecondition() {}
 
   /**
-   * Throws an exception unless all other replicas of the node's group run. A node without other
-   * replicas is healed with what is left of its own files.
+   * Throws an exception unless all other replicas of the node's group run. The only replica of a
+   * group always passes this check, because it is healed from the remains of its own files.
    *
    * @param exitReason returns the reason why the process of a node ended, or null if it is unknown
    */
@@ -75,7 +81,11 @@ final class HealPrecondition {
     }
   }
 
-  /** Whether this running node is the only one of several replicas that serves no clients. */
+  /**
+   * Returns whether this running replica serves no clients while all other replicas of its group
+   * are ready. A replica serves no clients if it is not ready, or if its data differ from those of
+   * the majority. Always returns false for a group of fewer than three replicas.
+   */
   static boolean isLeftOut(StoreConfig config, Node node, NodeClient client, Deadline deadline)
       throws InterruptedException {
     List<Node> group = config.nodes(node.role());

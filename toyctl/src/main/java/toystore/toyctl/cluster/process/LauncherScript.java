@@ -7,16 +7,20 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Runs the commands that {@code bin/toyctl} answers without Java. */
+/**
+ * Runs the helper commands that the shell script {@code bin/toyctl} implements itself, without a
+ * JVM.
+ */
 final class LauncherScript {
   private static final int SECONDS = 30;
 
   private LauncherScript() {}
 
   /**
-   * Returns the output of a command.
+   * Runs a command of the script and returns its output.
    *
-   * @param task what the command does, as it follows "cannot" in a message
+   * @param task what the command does, worded to follow "cannot" in an error message, such as
+   *     "compute the stamp of the jars"
    */
   static String ask(Path script, String command, List<String> arguments, String task)
       throws IOException {

@@ -35,7 +35,7 @@ public final class NodeLauncher {
    */
   private static final String END_FILE = "TOYCTL_END_FILE";
 
-  /** The environment variable that tells a node to end when its standard input does. */
+  /** The environment variable that tells a node to exit when its standard input is closed. */
   private static final String ATTACHED = "TOYCTL_ATTACHED";
 
   /** How a node runs. */
@@ -43,7 +43,10 @@ public final class NodeLauncher {
     BACKGROUND,
     /** In the background; the node first rejoins its group and copies lost data. */
     HEAL,
-    /** In the terminal of this process, so that its signals reach the node too. */
+    /**
+     * In the terminal of this process, so that the terminal's signals, such as Ctrl-C, reach the
+     * node too.
+     */
     ATTACHED
   }
 
@@ -80,18 +83,24 @@ public final class NodeLauncher {
   /**
    * Starts nodes in one process, and returns before they are ready.
    *
-   * @param catalog the file with the products of a new catalog, or null for the shipped file
+   * @param catalog the file with the products of a new catalog, or null for the distribution's
+   *     default file
    */
   List<NodeProcess> launch(List<Node> nodes, @Nullable Path catalog, Mode mode) throws IOException {
     return launch(nodes, catalog, mode, mode == Mode.HEAL ? List.of("--heal", "yes") : List.of());
   }
 
-  /** Whether nodes can share a process, which has one settings file and one environment. */
+  /**
+   * Returns whether nodes can share a process. They can only if all nodes have the same settings
+   * file and environment variables.
+   */
   boolean canShare() {
     return overrides instanceof NodeOverrides.SameForAll;
   }
 
-  /** Starts a process that moves the log of a stopped node to another engine and then ends. */
+  /**
+   * Starts a process that converts the Raft log of a stopped node to another engine and then ends.
+   */
   public NodeProcess launchMove(Node node, Engine target) throws IOException {
     return launchTask(node, "--convert-to", EngineChange.name(target));
   }
@@ -99,7 +108,8 @@ public final class NodeLauncher {
   /**
    * Starts a process that creates the files of a node from a backup and then ends.
    *
-   * @param restored a replica of the same group that has just read this backup, or null
+   * @param restored a replica of the same group that has just been restored from this backup, or
+   *     null. If one is given, the node copies that replica's H2 file instead of reading the backup
    */
   public NodeProcess launchRestore(Node node, Path backup, @Nullable Node restored)
       throws IOException {
@@ -109,7 +119,9 @@ public final class NodeLauncher {
         : launchTask(node, "--restore", directory, "--copy", restored.name());
   }
 
-  /** Starts a process that does the part of a stopped replica in a recovery and then ends. */
+  /**
+   * Starts a process that runs one recovery task on the files of a stopped replica and then ends.
+   */
   public NodeProcess launchRecovery(Node node, RecoveryFiles.Task task) throws IOException {
     return launchTask(node, "--recover", task.name());
   }
@@ -128,7 +140,8 @@ public final class NodeLauncher {
   private List<NodeProcess> launch(
       List<Node> nodes, @Nullable Path catalog, Mode mode, List<String> arguments)
       throws IOException {
-    // The first node limits the heap, and only a front end knows when a rush begins.
+    // Put a front end first. The first node of a process controls the heap size, and only a front
+    // end can detect the load peaks for which the heap must grow.
     List<Node> ordered =
         nodes.stream().sorted(Comparator.comparing(one -> one.role() != Role.FRONTEND)).toList();
     Node node = ordered.getFirst();
@@ -170,7 +183,10 @@ public final class NodeLauncher {
     return NodeLog.path(data, node.name()).toAbsolutePath();
   }
 
-  /** Lets later starts without a settings file use the file of this node. */
+  /**
+   * Records the settings file of this node in the data directory, so that later starts use it if
+   * the user gives no settings file.
+   */
   void rememberSettings(Node node) throws IOException {
     Path file = overrides.settings(node);
     if (file != null) {
@@ -196,9 +212,10 @@ public final class NodeLauncher {
   }
 
   /**
-   * The command line of a node, which begins with the java executable.
+   * Returns the command line of a node, which begins with the java executable.
    *
-   * @param catalog the file with the products of a new catalog, or null for the shipped file
+   * @param catalog the file with the products of a new catalog, or null for the distribution's
+   *     default file
    */
   public List<String> command(Node node, @Nullable Path catalog) {
     return commands.nodes(List.of(node), catalog);

@@ -9,9 +9,15 @@ import toystore.settings.ReplicationSettings.Engine;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
 
-/** The settings file, environment variables and classes of each node, which can differ. */
+/**
+ * The launch options that can differ from node to node: the settings file, environment variables,
+ * and replacement classes.
+ */
 public interface NodeOverrides {
-  /** The settings file that the node reads, or null if the node reads only the shipped settings. */
+  /**
+   * Returns the settings file that the node reads, or null if the node uses only the default
+   * settings.
+   */
   @Nullable Path settings(Node node);
 
   /** The environment variables of the node's process, in addition to the variables of toyctl. */

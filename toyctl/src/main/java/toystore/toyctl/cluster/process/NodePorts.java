@@ -51,8 +51,8 @@ public final class NodePorts {
   }
 
   /**
-   * The HTTP port and the observe port of a node, and its Raft port if the role has a replicated
-   * log.
+   * Returns the ports of a node: its HTTP port, its observe port (which serves its metrics), and
+   * its Raft port if the node is a replica.
    */
   private static List<Integer> of(StoreConfig config, Node node) {
     return node.role() == Role.FRONTEND
@@ -62,8 +62,8 @@ public final class NodePorts {
 
   /**
    * Returns the settings with a random port base at which all ports of the nodes are free. The
-   * ports are below the range from which operating systems take ports for outgoing connections, and
-   * above those that the tests of one build reserve.
+   * ports are below the range that operating systems use for outgoing connections, and above the
+   * range that this project's tests reserve.
    */
   public static StoreConfig withFreePorts(StoreConfig config) {
     while (true) {
@@ -76,8 +76,9 @@ public final class NodePorts {
   }
 
   private static boolean free(String host, int port) {
-    // A process that is being started has a copy of this socket for a moment, so it must not
-    // listen.
+    // Only bind the socket, and do not listen on it. If another thread is starting a process, that
+    // process briefly inherits a copy of the socket. A listening copy would keep the port busy
+    // after this check.
     try (Socket socket = new Socket(Proxy.NO_PROXY)) {
       // Nodes also set SO_REUSEADDR, so old connections in state TIME_WAIT do not block a port.
       socket.setReuseAddress(true);

@@ -12,17 +12,23 @@ import toystore.toyctl.cluster.datadir.ExitReason;
 /**
  * A process that this program has started for a node.
  *
- * @param logStart the byte offset in the log at which the output of this process begins; earlier
- *     processes of the node wrote the bytes before this offset
+ * @param logStart the byte offset in the log file at which the output of this process begins;
+ *     earlier processes of the node wrote the bytes before this offset
  */
 public record NodeProcess(Node node, Process process, Path log, long logStart) {
-  /** Why the process ended: the reason in its log, or its exit code if the log has no reason. */
+  /**
+   * Returns why the process ended: the reason in the node's log file, or the exit code if the file
+   * contains no reason.
+   */
   public String reason() {
     String reason = ExitReason.of(log, logStart);
     return reason == null ? "the process ended with exit code " + process.exitValue() : reason;
   }
 
-  /** The node that has ended this process, which can be another one that shares it. */
+  /**
+   * Returns the node that caused this process to end. If several nodes share the process, this is
+   * the node that has logged a reason. Returns this object if no node has logged a reason.
+   */
   NodeProcess endedBy(Collection<NodeProcess> started) {
     return started.stream()
         .filter(other ->
@@ -32,7 +38,8 @@ public record NodeProcess(Node node, Process process, Path log, long logStart) {
   }
 
   /**
-   * Waits until a process has ended that does one task instead of running its node.
+   * Waits for the end of a process that was started for a single task, such as a restore, rather
+   * than to run the node.
    *
    * @return why the task failed, or null if it succeeded
    */
@@ -44,8 +51,9 @@ public record NodeProcess(Node node, Process process, Path log, long logStart) {
   }
 
   /**
-   * The exit code of toyctl if a command fails because this process ended. Nodes and toyctl share
-   * the codes {@link ExitCode#USAGE} and {@link ExitCode#IN_USE}.
+   * Returns the exit code that toyctl uses if a command fails because this process ended. The
+   * node's codes {@link ExitCode#USAGE} and {@link ExitCode#IN_USE} are passed on, because they
+   * mean the same for toyctl.
    */
   int exitCode() {
     int code = process.exitValue();

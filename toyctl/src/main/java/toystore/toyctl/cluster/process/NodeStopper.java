@@ -18,12 +18,18 @@ import toystore.toyctl.cluster.datadir.RunFile;
 import toystore.toyctl.cluster.datadir.RunFiles;
 import toystore.toyctl.cluster.datadir.StartedProcesses;
 
-/** Stops or kills nodes. Also stops the nodes of a launch that failed. */
+/**
+ * Stops or kills nodes. Also stops the nodes of a launch that failed. Each started node has a
+ * <em>run file</em> ({@link RunFile}), which identifies its process.
+ */
 final class NodeStopper {
   /** How long nodes of a failed launch may take to stop before they are killed. */
   private static final Duration UNDO_TIME = Duration.ofSeconds(5);
 
-  /** A killed process that takes longer is waiting for a disk that hangs. */
+  /**
+   * How long to wait for a killed process to end. A process that takes longer is blocked by a
+   * hanging disk.
+   */
   private static final Duration KILL_TIME = Duration.ofSeconds(20);
 
   private final RunFiles runs;
@@ -46,8 +52,8 @@ final class NodeStopper {
     List<RunFile> stopping;
     try (Closeable _ = runs.lock(deadline)) {
       stopping = nodes.stream().flatMap(node -> runs.read(node).stream()).toList();
-      // This happens before the signals are sent, so that the supervisor does not mistake the end
-      // of a process for a crash.
+      // Mark the nodes as stopping before sending the signals, so that the supervisor does not
+      // mistake the end of a process for a crash.
       for (RunFile run : stopping) {
         new CrashLog(runs).addCrash(run.node());
         runs.markAsStopping(run.node());
@@ -73,7 +79,10 @@ final class NodeStopper {
     return result;
   }
 
-  /** Stops the processes of a directory whose run files are gone. Creates no file. */
+  /**
+   * Stops the node processes that were started with this data directory but whose run files are
+   * gone. This method creates no file.
+   */
   static StopResult stopUnrecorded(Path data, boolean kill, Deadline deadline)
       throws InterruptedException {
     RunFiles runs = new RunFiles(data);
@@ -174,9 +183,9 @@ final class NodeStopper {
   }
 
   /**
-   * Returns the names of those nodes whose run file still describes the started process, or the
-   * process that the supervisor started in its place. This method leaves out the other nodes,
-   * because another user might have started them in the meantime.
+   * Returns the names of those nodes whose run file still describes the started process, or a
+   * replacement that the supervisor has started. This method leaves out the other nodes, because
+   * another user might have started them in the meantime.
    */
   private List<String> recorded(List<NodeProcess> started) {
     return started.stream()

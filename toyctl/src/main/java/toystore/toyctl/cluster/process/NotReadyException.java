@@ -14,7 +14,7 @@ public final class NotReadyException extends ToyctlException {
     this.reasons = reasons;
   }
 
-  /** The late nodes, and what each of them waits for. */
+  /** Returns a text that lists the nodes that are not ready, and what each of them waits for. */
   public String reasons() {
     return reasons;
   }

@@ -25,7 +25,10 @@ final class ProcessCommands {
   private final AotCaches caches;
   private final JvmProfile profile;
 
-  /** The AOT caches with the classes of the engine, and those of TLS for a front end. */
+  /**
+   * The AOT (ahead-of-time) caches that were made for the configured engine. Replicas use them. A
+   * front end with TLS uses them too, because the caches for Ratis also contain the TLS classes.
+   */
   private final AotCaches replicaCaches;
 
   ProcessCommands(
@@ -48,9 +51,10 @@ final class ProcessCommands {
   }
 
   /**
-   * The command line of a process with these nodes.
+   * Returns the command line of a process that runs these nodes.
    *
-   * @param catalog the file with the products of a new catalog, or null for the shipped file
+   * @param catalog the file with the products of a new catalog, or null for the distribution's
+   *     default file
    */
   List<String> nodes(List<Node> nodes, @Nullable Path catalog) {
     Node node = nodes.getFirst();
@@ -111,7 +115,10 @@ final class ProcessCommands {
     return options.isEmpty() ? caches.options(roleName(role)) : options;
   }
 
-  /** Until a training has made its own cache, a shared process uses that of the front end. */
+  /**
+   * Returns the AOT cache options for a process that runs several nodes. The process uses the cache
+   * of the front end until {@code toyctl train} has made a cache for shared processes.
+   */
   private List<String> sharedCacheOptions() {
     AotCaches own =
         caches.use() == AotCaches.Use.START_FROM
@@ -136,9 +143,10 @@ final class ProcessCommands {
   }
 
   /**
-   * The command line of the supervisor.
+   * Returns the command line of the supervisor.
    *
-   * @param catalog the file with the products of a new catalog, or null for the shipped file
+   * @param catalog the file with the products of a new catalog, or null for the distribution's
+   *     default file
    */
   List<String> supervisor(@Nullable Path catalog) {
     List<String> command = distribution.toyctlJvm(caches);
@@ -147,7 +155,8 @@ final class ProcessCommands {
     command.add(Distribution.TOYCTL_MAIN);
     command.addAll(List.of("--data", data.toAbsolutePath().toString()));
     command.addAll(List.of("--port-base", Integer.toString(config.portBase())));
-    // Without --config, the supervisor follows the settings file that the store remembers.
+    // Pass no --config, so that the supervisor always uses the settings file that is currently
+    // recorded in the data directory.
     command.add("supervise");
     if (catalog != null) {
       command.addAll(List.of("--catalog", catalog.toAbsolutePath().toString()));

@@ -13,8 +13,10 @@ import toystore.toyctl.cluster.datadir.RunFile;
 import toystore.toyctl.cluster.datadir.RunFiles;
 
 /**
- * Decides which nodes share a process. With {@code jvm.one-process}, those of a host do that start
- * together. Only the run files tell who shares one now, because the setting may have changed.
+ * Decides which nodes share a process. With the setting {@code jvm.one-process}, the nodes of a
+ * host that are started together share one process. The setting may have changed since the running
+ * nodes were started, so their processes are looked up in the run files, which record the process
+ * of each node.
  */
 final class ProcessSharing {
   private final StoreConfig config;
@@ -25,15 +27,17 @@ final class ProcessSharing {
     this.runs = runs;
   }
 
-  /** Divides nodes into those of each new process. */
+  /** Splits the nodes into one list for each process that must be started. */
   List<List<Node>> forStart(List<Node> nodes, boolean canShare) {
     return divide(nodes, canShare && config.jvm().oneProcess() ? Node::host : Node::name);
   }
 
   /**
-   * Divides nodes into those that restart together, because they share a process before or after.
+   * Splits the nodes into lists that must restart together, because they share a process now or
+   * will share one after the restart.
    *
-   * @throws ToyctlException if one of them shares its process with a node that is not in the list
+   * @throws ToyctlException if one of the nodes shares its process with a node that is not in the
+   *     list
    */
   List<List<Node>> forRestart(List<Node> nodes) {
     requireWhole(nodes.stream().map(Node::name).toList(), "restart");
@@ -41,8 +45,10 @@ final class ProcessSharing {
   }
 
   /**
-   * The nodes with which the supervisor starts a crashed one. If a node has ended its process for a
-   * reason, it gets one of its own, so that it cannot keep the others down.
+   * Returns the nodes that the supervisor starts in one process when it restarts a crashed node,
+   * including that node. With {@code jvm.one-process}, the killed nodes of a host share a process
+   * again. If the process has instead ended with a logged error, each node gets its own process, so
+   * that a node that keeps failing cannot take the others down again.
    */
   List<Node> afterCrash(Node crashed) {
     return config.jvm().oneProcess() && wasKilled(crashed)
@@ -62,7 +68,10 @@ final class ProcessSharing {
         .isPresent();
   }
 
-  /** The names of the nodes in the live process of this node, or only its own name. */
+  /**
+   * Returns the names of all nodes that run in the same process as this node, including this node.
+   * Returns only this node if it is not running.
+   */
   List<String> inProcessOf(String name) {
     Optional<ProcessHandle> process = runs.process(name);
     return config.nodes().stream()
@@ -73,9 +82,10 @@ final class ProcessSharing {
   }
 
   /**
-   * Refuses a command that would also end nodes that the user has not named.
+   * Throws an exception if a command would also stop nodes that the user has not listed, because
+   * they share a process with a listed node.
    *
-   * @param command such as "stop"
+   * @param command the toyctl command for the error message, such as "stop"
    */
   void requireWhole(List<String> names, String command) {
     for (String name : names) {

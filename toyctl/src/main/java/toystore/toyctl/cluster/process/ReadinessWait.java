@@ -27,7 +27,10 @@ import toystore.toyctl.cluster.nodes.WaitReason;
 
 /** Waits until nodes report that they are ready. */
 final class ReadinessWait {
-  /** More frequent polls would take CPU time that the nodes need to start. */
+  /**
+   * The pause between two polls. More frequent polls would take CPU time that the nodes need to
+   * start.
+   */
   private static final Duration POLL = Duration.ofMillis(150);
 
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
@@ -52,9 +55,10 @@ final class ReadinessWait {
   }
 
   /**
-   * The end of a wait.
+   * The result of waiting for nodes.
    *
-   * @param waitsFor for each node that is not ready, the nodes that nobody has started for it
+   * @param waitsFor for each node that is not ready, the nodes that it needs and that nobody has
+   *     started yet
    */
   record Result(Map<Node, NodeStatus> statuses, Map<Node, List<String>> waitsFor) {}
 
@@ -77,7 +81,9 @@ final class ReadinessWait {
       stopper.undo(started, e);
       throw e;
     }
-    // An early warning can lack a replica that was still starting.
+    // If replicas belong to another history than their group, report the longest of the warnings
+    // about them. A shorter one may have been made while one of these replicas was still starting,
+    // and may omit it.
     Optional<String> otherHistory =
         nodes.stream()
             .flatMap(node -> Stream.ofNullable(monitor.otherHistory(node)))
@@ -105,7 +111,8 @@ final class ReadinessWait {
       }
     }
     if (!late.isEmpty()) {
-      // Without a majority of one history, no replica counts as the odd one.
+      // Look for conflicting histories once more. The monitor finds only replicas that differ from
+      // a majority, so it misses a conflict in which no history has a majority.
       List<String> histories = Histories.read(config, config.nodes(), PROBE_TIMEOUT).warnings();
       throw new NotReadyException(
           "not ready after " + deadline.inWords(),

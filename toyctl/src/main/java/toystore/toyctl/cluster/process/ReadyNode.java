@@ -5,13 +5,14 @@ import org.jspecify.annotations.Nullable;
 import toystore.toyctl.cluster.nodes.WaitReason;
 
 /**
- * A node that is ready, or that has done all it can without other nodes.
+ * A node that is ready, or that cannot become ready until the user starts other nodes.
  *
  * @param started whether this program started the node, which is false if the node was already
  *     running
  * @param missed a sentence about the orders that the node fetched from its group when it started,
  *     or null if the node fetched none
- * @param waitsFor the nodes that nobody has started and for which it waits, or null if it is ready
+ * @param waitsFor the nodes that this node needs and that nobody has started yet, or null if this
+ *     node is ready
  */
 public record ReadyNode(
     String node,

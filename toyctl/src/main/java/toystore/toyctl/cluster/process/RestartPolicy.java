@@ -4,8 +4,9 @@ import java.time.Duration;
 
 /**
  * Decides how long the supervisor waits before it restarts a node whose process has ended. The
- * delay doubles with each failure, up to a limit. The supervisor never gives up, because a lasting
- * cause can end without a message: a full disk has space again, or another program frees a port.
+ * delay doubles with each failure, up to a limit. The supervisor never gives up, because even a
+ * long-lasting cause can go away without notice: a full disk gets free space again, or another
+ * program frees a port.
  */
 final class RestartPolicy {
   static final Duration FIRST_DELAY = Duration.ofMillis(200);

@@ -26,13 +26,17 @@ import toystore.toyctl.cluster.datadir.StartedProcesses;
 
 /**
  * Restarts nodes whose processes ended although no user stopped the nodes. A supervisor can be
- * killed at any time. Another supervisor can then take over, because the run files contain all data
- * that a supervisor needs.
+ * killed at any time. Another supervisor can then take over, because all necessary state is in the
+ * <em>run files</em> ({@link RunFile}), which record the process of each node and whether the node
+ * should run.
  */
 public final class Supervisor {
   private static final Duration POLL = Duration.ofMillis(100);
 
-  /** While all nodes run, only their processes are watched, and the files are read this rarely. */
+  /**
+   * The time between two reads of the run files while all nodes run. Between these reads, the
+   * supervisor only polls whether the processes are alive.
+   */
   private static final Duration REST = Duration.ofSeconds(1);
 
   private static final Duration RESTING_POLL = Duration.ofMillis(200);
@@ -48,7 +52,9 @@ public final class Supervisor {
   private final Consumer<String> log;
   private final Map<String, NodeHistory> histories = new HashMap<>();
 
-  /** The history of a node, as far as the supervisor needs it. */
+  /**
+   * The supervisor's state for one node: its latest process, its failures, and its next restart.
+   */
   private static final class NodeHistory {
     final RestartPolicy policy = new RestartPolicy();
 
@@ -68,10 +74,14 @@ public final class Supervisor {
   }
 
   /**
+   * Creates the supervisor of a data directory.
+   *
    * @param cluster reads the settings of the store; the supervisor reads them before each restart,
    *     because a user might have added nodes since the last restart
-   * @param catalog the file with the products of a new catalog, or null for the shipped file
-   * @param logs when the supervisor continues the logs of Prometheus and Grafana in new files
+   * @param catalog the file with the products of a new catalog, or null for the distribution's
+   *     default file
+   * @param logs the size limits at which the supervisor rotates the log files of Prometheus and
+   *     Grafana
    * @param log receives one line for each crash and each restart
    */
   public Supervisor(
@@ -99,7 +109,8 @@ public final class Supervisor {
       try {
         Optional<Long> recorded = runs.supervisor().map(RunFile::pid);
         if (recorded.isEmpty() && !StartedProcesses.of(data).all().isEmpty()) {
-          // The directory was moved and may come back. Nothing is restarted without it.
+          // The supervisor's run file is gone while nodes still run, so the data directory was
+          // probably moved. Wait in case it is moved back, and restart no node until then.
           Thread.sleep(REST);
           continue;
         }
@@ -113,7 +124,8 @@ public final class Supervisor {
         MonitoringData.rotateLogs(data, logs);
         failure = "";
       } catch (IOException | UncheckedIOException | ToyctlException e) {
-        // The disk may work again later. Until then nothing shows that this supervisor must end.
+        // Keep running, because the disk may work again later. A failed read is no evidence that
+        // this supervisor was stopped or replaced.
         String reason = FailureText.reasonWithPath(e);
         if (!reason.equals(failure)) {
           log.accept("a check has failed: " + reason);
@@ -124,7 +136,10 @@ public final class Supervisor {
     }
   }
 
-  /** The processes of the nodes that should run, or none if one of them has ended. */
+  /**
+   * Returns the processes of all nodes that should run, or an empty list if any of these processes
+   * has ended.
+   */
   private List<ProcessHandle> processesIfAllRun() throws IOException {
     List<Optional<ProcessHandle>> processes =
         runs.nodes().stream()
@@ -137,7 +152,10 @@ public final class Supervisor {
         : processes.stream().map(Optional::orElseThrow).toList();
   }
 
-  /** Java has no event for the end of a process that is not a child, so this method polls. */
+  /**
+   * Waits until the next check is due, or until one of the processes ends. This method polls,
+   * because Java gets no notification when a process that is not its child ends.
+   */
   private static void rest(List<ProcessHandle> running) throws InterruptedException {
     if (running.isEmpty()) {
       Thread.sleep(POLL);
@@ -163,7 +181,7 @@ public final class Supervisor {
     }
   }
 
-  /** Logs why a node does not run, unless this was the last reason too. */
+  /** Logs why a node does not run, unless the same reason was the last one logged for the node. */
   private void logFailure(NodeHistory history, String reason) {
     if (!reason.equals(history.failure)) {
       log.accept(reason + "; the node is restarted until it runs");

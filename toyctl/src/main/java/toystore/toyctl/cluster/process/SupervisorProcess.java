@@ -48,7 +48,8 @@ final class SupervisorProcess {
   }
 
   /**
-   * Whether the last supervisor of the store was killed, so that the next one continues its work.
+   * Returns whether the previous supervisor of the store was killed rather than stopped. In that
+   * case the next supervisor continues its work.
    *
    * @throws ToyctlException if a supervisor is running
    */
@@ -70,7 +71,7 @@ final class SupervisorProcess {
 
   /**
    * Ends the supervisor. This method holds the lock of the data directory, so the supervisor cannot
-   * be starting a node at this moment.
+   * be in the middle of starting a node.
    */
   void stop(Deadline deadline) throws IOException, InterruptedException {
     if (runs.supervisor().isEmpty()) {
@@ -79,7 +80,8 @@ final class SupervisorProcess {
     try (Closeable _ = runs.lock(deadline)) {
       Optional<ProcessHandle> process = runs.supervisor().flatMap(RunFile::process);
       if (process.isPresent()) {
-        // The exit code after SIGTERM tells systemd that a user wanted this end.
+        // Try SIGTERM first. The resulting exit code tells systemd that the stop was intended, so
+        // systemd does not restart the supervisor.
         boolean _ = process.get().destroy();
         if (!ProcessLiveness.awaitEnd(process.get(), Deadline.in(deadline.atMost(PATIENCE)))) {
           boolean _ = process.get().destroyForcibly();

@@ -13,17 +13,21 @@ import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
 
 /**
- * The certificates of a store that runs only during one command. Until this object is closed, new
- * connections of this process use the certificate of that store's operator.
+ * The TLS certificates of a temporary store, which runs only during one command. Until this object
+ * is closed, new connections of this process use the operator certificate of that store.
  */
 public final class ThrowawayCertificates implements AutoCloseable {
-  /** Processes warn of a certificate that expires within a few weeks. */
+  /**
+   * How long the certificates are valid. The period is long because nodes log a warning about a
+   * certificate that expires within a few weeks.
+   */
   private static final Duration VALIDITY = Duration.ofDays(90);
 
   private final SSLContext previous;
 
   /**
-   * Creates a certificate authority and all certificates in the directory that the settings name.
+   * Creates a certificate authority and all certificates in the certificate directory of {@code
+   * config}.
    */
   public ThrowawayCertificates(StoreConfig config) throws IOException, InterruptedException {
     CertificateAuthority authority =

@@ -36,8 +36,11 @@ final class WaitMonitor {
   private final Set<String> told = ConcurrentHashMap.newKeySet();
 
   /**
+   * Creates a monitor for one wait.
+   *
    * @param notices receives each sentence that the user should read
-   * @param partOfStore whether the user may start the other nodes of this host later
+   * @param partOfStore whether the user starts the store node by node, and may start the other
+   *     nodes of this host later
    */
   WaitMonitor(
       StoreConfig config,
@@ -53,11 +56,13 @@ final class WaitMonitor {
   }
 
   /**
-   * Finds out what a node waits for, at most once in each interval. Tells the user if the node
+   * Finds out what a node waits for, at most once per {@link #INTERVAL}. Tells the user if the node
    * waits for other nodes that do not run or do not answer.
    *
    * @param status the status of the node, which is not "ready"
-   * @return whether the wait for this node ends, because only the user can provide what it needs
+   * @return true if the caller should stop waiting for this node, because only the user can fix the
+   *     cause. Either the node belongs to another history than its group, or it needs nodes that
+   *     the user has not started yet
    */
   boolean givesUp(Node node, NodeStatus status) throws InterruptedException {
     Deadline next = nextChecks.get(node);
@@ -80,7 +85,11 @@ final class WaitMonitor {
     return false;
   }
 
-  /** Like {@link #givesUp}, for a node that does not listen yet. */
+  /**
+   * Tells the user if a joining replica waits for missing nodes. Such a replica must first copy the
+   * data of its group and does not listen on its port yet, so there is no status to pass to {@link
+   * #givesUp}.
+   */
   void checkJoining(Node node) throws InterruptedException {
     Deadline next = nextChecks.get(node);
     if ((next == null || next.passed()) && runs.isJoining(node.name())) {
@@ -96,17 +105,27 @@ final class WaitMonitor {
     nextChecks.put(node, Deadline.in(INTERVAL));
   }
 
-  /** The nodes for which {@link #givesUp} has ended the wait, and what each of them needs. */
+  /**
+   * Returns the nodes for which {@link #givesUp} has returned true because they need nodes that the
+   * user has not started. Each value lists those needed nodes.
+   */
   Map<Node, List<String>> givenUp() {
     return givenUp;
   }
 
-  /** Why {@link #givesUp} has ended the wait for a node of another history, or else null. */
+  /**
+   * Returns the warning for the user if {@link #givesUp} has found that this node belongs to
+   * another history than its group, and otherwise null.
+   */
   @Nullable String otherHistory(Node node) {
     return outsiders.get(node.name());
   }
 
-  /** A crashed node still has its run file, and a supervisor would bring it back. */
+  /**
+   * Returns whether all missing nodes belong to this host and will stay down until the user starts
+   * them. A crashed node does not qualify while a supervisor runs: its run file (toyctl's record of
+   * its process) still exists, so the supervisor will restart it.
+   */
   private boolean areUnstarted(List<Node> missing, Node node) throws InterruptedException {
     boolean supervised = runs.supervisor().flatMap(RunFile::process).isPresent();
     return !missing.isEmpty()
@@ -117,7 +136,12 @@ final class WaitMonitor {
             .allMatch(ProbeResult.Refused.class::isInstance);
   }
 
-  /** What a node waits for. A replica that joins its group has no status. */
+  /**
+   * Finds out what a node waits for.
+   *
+   * @param status the status of the node, or null for a replica that is still joining its group and
+   *     reports no status yet
+   */
   WaitReason reason(Node node, @Nullable NodeStatus status) throws InterruptedException {
     Set<Node> running = new HashSet<>();
     Set<Node> stopped = new HashSet<>();
@@ -140,7 +164,11 @@ final class WaitMonitor {
         : WaitReason.of(config, node, status, running::contains, stopped::contains);
   }
 
-  /** Only the nodes of the same host have run files here. Others may be about to listen. */
+  /**
+   * Returns whether {@code other} is on the same host as {@code node}, and that host is this
+   * computer. Only such a node can be known to be stopped, because only its run file is here. A
+   * node on another host that refuses connections may just be starting.
+   */
   static boolean isBeside(Node other, Node node) {
     return other.host().equals(node.host()) && NodePorts.isLocal(other);
   }

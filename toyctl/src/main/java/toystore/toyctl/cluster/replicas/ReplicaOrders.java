@@ -5,13 +5,16 @@ import toystore.internal.message.HeldOrders;
 import toystore.internal.stored.order.LoggedOrder;
 
 /**
- * What one order replica has.
+ * The orders that one replica stores.
  *
- * @param whyFromFile why the orders come from its H2 file, such as "does not run"; null if the
- *     replica has answered
+ * @param whyFromFile why the orders were read directly from the replica's H2 file, such as "does
+ *     not run"; null if the replica has answered
  */
 public record ReplicaOrders(String replica, HeldOrders orders, @Nullable String whyFromFile) {
-  /** The order with this number, if the page has it. The numbers of a page have no gaps. */
+  /**
+   * Returns the order with this number, or null if it is not in the page of orders that was read.
+   * The order numbers in a page are consecutive.
+   */
   @Nullable LoggedOrder order(long number) {
     if (orders.page().isEmpty()) {
       return null;
@@ -20,7 +23,7 @@ public record ReplicaOrders(String replica, HeldOrders orders, @Nullable String 
     return index >= 0 && index < orders.page().size() ? orders.page().get((int) index) : null;
   }
 
-  /** Such as "order-2 does not run, and its H2 file has 2 orders". */
+  /** Returns a summary such as "order-2 does not run, and its H2 file has 2 orders". */
   public String summary() {
     long count = orders.count();
     return replica

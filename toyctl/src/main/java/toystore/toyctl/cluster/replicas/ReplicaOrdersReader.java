@@ -108,10 +108,13 @@ public final class ReplicaOrdersReader {
     }
   }
 
-  /** Only the order service knows H2 and its tables, so one of its programs reads the file. */
+  /**
+   * Reads the orders from the replica's H2 file by running a program of the order service in a
+   * separate process. Only the order service contains the code for H2 and its tables.
+   */
   private HeldOrders readFile(Node node, long after, int limit)
       throws IOException, InterruptedException {
-    // Only its owner can read a temporary directory.
+    // The orders stay private, because a new temporary directory is readable only by its owner.
     Path scratch = Files.createTempDirectory("toystore-replica-");
     try {
       Path out = scratch.resolve("out");

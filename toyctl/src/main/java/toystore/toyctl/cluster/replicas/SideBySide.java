@@ -10,16 +10,16 @@ import toystore.internal.stored.order.LoggedOrder;
 import toystore.toyctl.cluster.TextTable;
 
 /**
- * Compares a page of the orders of several replicas.
+ * Compares one page of orders across several replicas.
  *
- * @param numbers the orders to show
+ * @param numbers the numbers of the orders to show
  */
 public record SideBySide(List<ReplicaOrders> replicas, List<Long> numbers) {
   /**
-   * One order at one replica.
+   * One order as one replica stores it.
    *
-   * @param state "present", "missing", "archived", or "differs" if the replicas that have this
-   *     number disagree about it
+   * @param state "present", "missing", "archived", or "differs" if the replicas store different
+   *     orders under this number
    */
   public record Cell(
       long number,
@@ -37,7 +37,8 @@ public record SideBySide(List<ReplicaOrders> replicas, List<Long> numbers) {
   private static final String DIFFERS = "differs";
 
   /**
-   * Shows the first orders that any replica has in its page.
+   * Creates a comparison of the lowest {@code limit} order numbers that occur in the page of any
+   * replica.
    *
    * @param limit the size of the pages that were read
    */
@@ -53,7 +54,7 @@ public record SideBySide(List<ReplicaOrders> replicas, List<Long> numbers) {
             .toList());
   }
 
-  /** The number of orders of the replica that has most. */
+  /** Returns the largest number of orders that any of the replicas has. */
   public long count() {
     return replicas.stream().mapToLong(replica -> replica.orders().count()).max().orElse(0);
   }
@@ -90,7 +91,10 @@ public record SideBySide(List<ReplicaOrders> replicas, List<Long> numbers) {
     return numbers.stream().anyMatch(this::differs);
   }
 
-  /** A table with a column for each replica, and a sentence about all orders of each. */
+  /**
+   * Returns a table with a column for each replica. Below the table, one sentence for each replica
+   * gives its total number of orders and the orders that it lacks.
+   */
   public String text() {
     TextTable table =
         new TextTable(

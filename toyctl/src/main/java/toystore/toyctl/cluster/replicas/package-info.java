@@ -1,4 +1,6 @@
-/** The orders that each single replica has, whether it runs or not. */
+/**
+ * Reads and compares the orders that individual replicas store, whether the replicas run or not.
+ */
 @NullMarked
 package toystore.toyctl.cluster.replicas;
 

@@ -15,17 +15,17 @@ import toystore.runtime.notes.CopyNote;
 import toystore.runtime.notes.LossNote;
 
 /**
- * What all hosts together know about the store's backups.
+ * The state of the store's backups, combined from the records of all hosts.
  *
- * @param directory the last good backup, or null if none is known
- * @param created the newest moment that is saved, in UTC
- * @param ageS its age in seconds; negative if a clock is or was wrong
+ * @param directory the path of the last good backup, or null if none is known
+ * @param created the time of the newest restore point (a state that a backup can restore), in UTC
+ * @param ageS the age of that restore point in seconds; negative if a clock is or was wrong
  * @param overdue whether the store has been without a new backup for too long
- * @param failures a sentence for each host's last backup or check that has failed, and for each
- *     copy that is late
- * @param losses a sentence for each host that has found sales in the backups which the store lacks.
- *     They are also among the failures
- * @param following the places that an updater keeps up to date
+ * @param failures a sentence for each host whose last backup or last backup check has failed, and
+ *     for each continuous backup that has failed or fallen behind
+ * @param following the targets (directories or buckets) that a continuous backup keeps up to date
+ * @param losses a sentence for each host that has found sales that are in the backups but missing
+ *     from the store. These sentences are also in {@code failures}
  */
 public record BackupStatus(
     @Nullable String directory,
@@ -36,10 +36,12 @@ public record BackupStatus(
     List<String> following,
     List<String> losses) {
   /**
-   * Null for a store that has just started, and in which nobody has set up backups.
+   * Combines the records of the hosts. Returns null if there is nothing to report yet, because the
+   * store has started recently and nobody has set up backups.
    *
-   * @param uptimeS that of the oldest node. It counts if no host knows of backups, for example
-   *     because the host that made them is lost
+   * @param uptimeS the uptime of the longest-running node, in seconds. If no host has a record of
+   *     backups, this time decides whether a backup is overdue. The records can be missing, for
+   *     example, because the host that made the backups is lost
    */
   static @Nullable BackupStatus of(List<BackupState> hosts, long uptimeS, long nowMs) {
     BackupState best =
@@ -89,7 +91,10 @@ public record BackupStatus(
             losses);
   }
 
-  /** The age, and then the failures. */
+  /**
+   * Returns a sentence about the age of the newest backup, followed by one sentence for each
+   * failure.
+   */
   public List<String> sentences() {
     String age =
         ageS == null

@@ -8,11 +8,17 @@ import toystore.settings.Role;
 import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.ParallelTasks;
 
-/** Asks the order replicas what their comparison of hashes has found. */
+/**
+ * Finds order replicas whose data differ from those of the majority. The replicas detect this
+ * themselves by comparing hashes of their data, and this class asks them for the result.
+ */
 final class DivergedReplicas {
   private DivergedReplicas() {}
 
-  /** A warning with the way out for each of these nodes that differs from the majority. */
+  /**
+   * Returns a warning, including the remedy, for each of these nodes that differs from the
+   * majority.
+   */
   static List<String> among(List<Node> nodes, StatusClient client, Duration timeout)
       throws InterruptedException {
     List<Node> replicas = nodes.stream().filter(node -> node.role() == Role.ORDER).toList();

@@ -13,7 +13,10 @@ import toystore.toyctl.cluster.datadir.RunFile;
 import toystore.toyctl.cluster.datadir.ServedDirectory;
 import toystore.toyctl.cluster.datadir.StartedProcesses;
 
-/** Says how to save a store whose files were deleted or moved while it ran. */
+/**
+ * Advises the user how to rescue a store whose files were deleted or moved while its nodes were
+ * running.
+ */
 final class LostFilesAdvice {
   private LostFilesAdvice() {}
 
@@ -21,7 +24,9 @@ final class LostFilesAdvice {
   static Optional<String> of(StoreConfig config, Path data, Collection<NodeObservation> nodes) {
     List<NodeObservation> refusing =
         nodes.stream().filter(LostFilesAdvice::refusesChanges).toList();
-    // At its old path, the nodes of a moved directory look like those of another store.
+    // If the data directory was moved, its running nodes appear to belong to another store, so none
+    // of them is observed as running. In that case, search the process list for nodes that were
+    // started with this path.
     Stream<Long> pids =
         nodes.stream().anyMatch(NodeObservation::running)
             ? refusing.stream().flatMap(node -> Stream.ofNullable(node.run())).map(RunFile::pid)

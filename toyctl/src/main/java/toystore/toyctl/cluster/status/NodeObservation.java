@@ -8,7 +8,8 @@ import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.datadir.RunFile;
 
 /**
- * The observations of toyctl about a node: the run file, the process, and the answer to a request.
+ * What toyctl has observed about a node: its run file, its process, and its answer to a status
+ * request. The run file is toyctl's record of the process that it has started for the node.
  *
  * @param local whether the address of the node belongs to this host
  * @param run the run file of the node, or null if the node has no run file
@@ -24,7 +25,10 @@ public record NodeObservation(
     NodeAnswer answer,
     @Nullable String exitReason) {
 
-  /** The answer, unless the process of the node has ended and another process answered. */
+  /**
+   * Returns the node's answer. If the node's process has ended and another process has answered on
+   * its port, returns a result that means "no answer" instead.
+   */
   NodeAnswer ownAnswer() {
     return status() == null && answer.status() != null
         ? new NodeAnswer(
@@ -64,7 +68,10 @@ public record NodeObservation(
         : exitReason;
   }
 
-  /** Whether a certificate keeps toyctl from asking the node. */
+  /**
+   * Returns whether the status request has failed because toyctl and the node do not accept each
+   * other's certificates.
+   */
   boolean untrusted() {
     return answer.result() instanceof ProbeResult.Silent silent && silent.untrusted();
   }
@@ -73,7 +80,10 @@ public record NodeObservation(
     return alive || untrusted() || (run == null && answer.status() != null);
   }
 
-  /** Whether the node is known not to run. A node that is silent or elsewhere may run. */
+  /**
+   * Returns whether the node is certainly not running. A node that merely does not answer, or that
+   * is on another host, may still be running.
+   */
   boolean stopped() {
     return !alive && (run != null || (local && answer.result() instanceof ProbeResult.Refused));
   }

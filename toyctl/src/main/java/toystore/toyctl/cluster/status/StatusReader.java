@@ -35,12 +35,21 @@ import toystore.toyctl.cluster.nodes.WaitReason;
 import toystore.toyctl.cluster.process.ForeignNodes;
 import toystore.toyctl.cluster.process.NodePorts;
 
-/** Reads the run files, the processes and the statuses of all nodes in parallel. */
+/**
+ * Determines the status of all nodes in parallel. For each node, it reads the run file (toyctl's
+ * record of the node's process), checks the process, and sends a status request.
+ */
 public final class StatusReader {
-  /** In a rush, a node that works can be slow for seconds, and so can a first TLS handshake. */
+  /**
+   * The time limit of one request. Under peak load, a healthy node can take seconds to answer, and
+   * so can a first TLS handshake.
+   */
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-  /** How long an inspection looks again while an election runs, and the pause between two looks. */
+  /**
+   * How long {@link #inspect} keeps polling the nodes while an election is in progress. {@link
+   * #PAUSE} is the time between two polls.
+   */
   private static final Duration ELECTION = Duration.ofSeconds(2);
 
   private static final Duration PAUSE = Duration.ofMillis(100);
@@ -86,7 +95,8 @@ public final class StatusReader {
   /**
    * Does the same as {@link #read}, and also checks the settings and certificates of the nodes.
    *
-   * @param further more warnings that advise a restart
+   * @param further additional warnings for the report. They may advise a restart, so they are left
+   *     out if running nodes have lost their files
    */
   public Inspection inspect(List<String> further, List<MonitoringService> monitoring)
       throws InterruptedException {
@@ -130,7 +140,9 @@ public final class StatusReader {
     if (!stopped.isEmpty()) {
       new StartObstacles(data).find().ifPresent(warnings::add);
     }
-    // The other warnings would advise a restart, which loses what only the processes have.
+    // If running nodes have lost their files, show only the advice for that case. The other
+    // warnings could advise a restart, which would lose the data that exists only in the running
+    // processes.
     Optional<String> lostFiles = LostFilesAdvice.of(config, data, observed.values());
     return new Inspection(
         report.inspected(
@@ -169,7 +181,10 @@ public final class StatusReader {
         .toList();
   }
 
-  /** Whether all nodes are up and only disagree about a leader, as in each planned transfer. */
+  /**
+   * Returns whether all nodes are up and the only problem is that they do not agree on a leader.
+   * This happens briefly during every planned leadership transfer.
+   */
   private static boolean isElecting(ClusterState state) {
     return state.nodes().stream()
             .allMatch(node -> node.state() == Condition.READY || node.state() == Condition.WAITING)
@@ -184,7 +199,8 @@ public final class StatusReader {
         && foreign.answered(node, answered.status())) {
       answer = new NodeAnswer(node, new ProbeResult.Refused(), answer.answerMs(), null);
     }
-    // A node that refuses the certificate of toyctl can close the connection without a reason.
+    // A node that rejects toyctl's certificate may just close the connection without giving a
+    // reason. So if there is no answer, check whether toyctl's own certificate is the cause.
     if (answer.result() instanceof ProbeResult.Silent silent
         && !silent.untrusted()
         && CertificateChecks.ownProblem(config).isPresent()) {
@@ -192,7 +208,8 @@ public final class StatusReader {
       answer = new NodeAnswer(node, refused, answer.answerMs(), null);
     }
     if (run != null && answer.result() instanceof ProbeResult.Refused) {
-      // A shared process outlives a node that has lost its files.
+      // A node that has lost its files can stop while the process that it shares with other nodes
+      // lives on. So a node that has logged an exit reason is not alive, even if its process is.
       alive &= runs.loggedReason(run) == null;
     }
     String exitReason = run == null || alive ? null : runs.exitReason(run);

@@ -15,7 +15,7 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
 
 /**
- * The state of the store at one moment.
+ * A snapshot of the state of the store.
  *
  * @param leader the leader of the order group, or null if the group has no leader
  * @param term the term of the order leader, or the highest term of the order replicas if there is
@@ -27,10 +27,11 @@ import toystore.toyctl.cluster.TextTable;
  *     host
  * @param cluster each node's own answer, in the form in which the front end returns it for {@code
  *     GET /cluster}
- * @param monitoring Prometheus and Grafana, as far as toyctl has started them on this host
+ * @param monitoring the state of Prometheus and Grafana, if toyctl has started them on this host
  * @param warnings sentences about settings and certificates that need attention
- * @param rehearsals the present or last rehearsal of each front end that has had one
- * @param backup the last good backup, or null if there is nothing to say about backups yet
+ * @param rehearsals the current or last rehearsal (the warm-up before a sale opens) of each front
+ *     end that has had one
+ * @param backup the state of the backups, or null if there is nothing to report about backups yet
  */
 public record StatusReport(
     Health health,
@@ -50,15 +51,24 @@ public record StatusReport(
   public enum Health {
     /** All nodes are ready and each group has a leader. */
     HEALTHY(ExitCode.OK),
-    /** People can buy, but at least one node is not ready, or has another history. */
+    /**
+     * The store sells, but at least one node is not ready, or belongs to another history than the
+     * rest of its group.
+     */
     DEGRADED(ExitCode.DEGRADED),
     /** At least one node is running, but a group has no leader that is ready. */
     NO_QUORUM(ExitCode.NO_QUORUM),
     /** Each group has a leader, but no front end is ready. */
     NO_FRONT_END(ExitCode.NO_QUORUM),
-    /** The nodes work, but the store has gone back in time, and refuses new sales. */
+    /**
+     * The nodes work, but the store refuses new sales because it was rolled back: its data are
+     * older than what it once acknowledged.
+     */
     GONE_BACK(ExitCode.NO_QUORUM),
-    /** Certificates keep toyctl from asking enough nodes. Their open connections may still work. */
+    /**
+     * The health is unknown, because certificate problems keep toyctl from reaching enough nodes.
+     * Connections that the nodes have already opened may still work.
+     */
     INVALID_CERTIFICATES(ExitCode.STATE_UNKNOWN),
     /** No node is running. */
     DOWN(ExitCode.NOT_RUNNING);
@@ -84,7 +94,7 @@ public record StatusReport(
   public enum State {
     READY,
     STARTING,
-    /** The node has been ready, and waits for a leader. */
+    /** The node was ready earlier, and is now waiting for a leader. */
     WAITING,
     /** The node does not answer, but its process might be alive. */
     UNREACHABLE,
@@ -134,9 +144,9 @@ public record StatusReport(
       boolean busy,
       @Nullable Integer waitingSales) {
     /**
-     * The report lists each clock that differs from the other clocks by more than this limit. A
-     * slow status request cannot cause such a difference, because it is wrong by at most half of
-     * the time limit of a request.
+     * The report lists each clock that differs from the median clock by more than this number of
+     * seconds. A slow status request cannot cause such a difference, because the measuring error is
+     * at most half of the request's time limit.
      */
     private static final double MAX_CLOCK_DIFFERENCE_S = 2;
 
@@ -162,7 +172,8 @@ public record StatusReport(
   }
 
   /**
-   * Returns the same report with what an inspection has found.
+   * Returns a copy of this report with the results of the additional checks of {@link
+   * StatusReader#inspect}.
    *
    * @param diverged whether replicas have different histories, so that the store is at best
    *     degraded
@@ -196,7 +207,11 @@ public record StatusReport(
             : size.toMinutes() > 1 ? size.toMinutes() + " minutes" : size.toSeconds() + " s";
   }
 
-  /** The health for people, to whom "no-quorum" beside a leader would be a contradiction. */
+  /**
+   * Returns the health as text for people. If only the catalog lacks a leader, the text is "no
+   * catalog", because "no-quorum" next to the name of the order leader would look like a
+   * contradiction.
+   */
   public String healthInWords() {
     boolean ordersHaveLeader =
         nodes.stream().anyMatch(view -> view.node.equals(leader) && view.state == State.READY);
@@ -213,7 +228,10 @@ public record StatusReport(
     return rehearsals.stream().map(state -> "\n" + state.sentence()).collect(Collectors.joining());
   }
 
-  /** One line for each running program that observes the store. Each begins with a line break. */
+  /**
+   * Returns one line for each monitoring service, with its address or the reason why it does not
+   * run. Each line begins with a line break.
+   */
   public String observers() {
     return monitoring.stream().map(service -> "\n" + service.line()).collect(Collectors.joining());
   }
@@ -230,8 +248,8 @@ public record StatusReport(
   }
 
   /**
-   * One line for each group that is led by another member than the preferred one, although the
-   * preferred member runs. Each line begins with a line break.
+   * Returns one line for each group whose preferred leader runs but has not taken over the
+   * leadership yet. Each line begins with a line break.
    */
   public String delayedTransfers() {
     return cluster.groups().stream()
@@ -264,7 +282,10 @@ public record StatusReport(
         .collect(Collectors.joining());
   }
 
-  /** What the comparison has shown if there are no {@link #wrongClocks}. */
+  /**
+   * Returns a sentence that summarizes the comparison of the clocks, for the case that {@link
+   * #wrongClocks} is empty.
+   */
   public String comparedClocks() {
     return nodes.stream().allMatch(view -> view.clockAheadS == null)
         ? "no node answers, so no clocks were compared"

@@ -1,4 +1,4 @@
-/** The state of all nodes of a store at one moment. */
+/** Takes a snapshot of the state of all nodes of a store. */
 @NullMarked
 package toystore.toyctl.cluster.status;
 

@@ -20,9 +20,9 @@ import toystore.toyctl.cluster.ParallelTasks;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
 /**
- * Compares the catalog nodes at one index of the catalog log, even while clients buy. A fence (a
- * log entry that marks an index and changes no data) makes each catalog node keep a copy of its
- * state at the index of the fence.
+ * Compares the catalog nodes at one index of the catalog's Raft log, even while clients buy. A
+ * <em>fence</em> (a log entry that marks an index and changes no data) makes each catalog node keep
+ * a copy of its state at the index of the fence.
  */
 public final class CatalogComparison {
   private static final Duration POLL = Duration.ofMillis(50);
@@ -48,7 +48,7 @@ public final class CatalogComparison {
   }
 
   /**
-   * A fence in the catalog log.
+   * A fence in the catalog's Raft log.
    *
    * @param leader the catalog node that appended the fence
    */

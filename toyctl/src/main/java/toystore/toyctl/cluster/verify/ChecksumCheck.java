@@ -16,13 +16,13 @@ import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ParallelTasks;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
-/** Lets each replica check all its rows against their checksums. */
+/** Asks each replica to check all its rows against their checksums, and collects the failures. */
 final class ChecksumCheck {
   private record Failure(Node node, VerifyReport.Result result, String reason) {}
 
   private final Map<String, Failure> failures = new TreeMap<>();
 
-  /** Asks all these nodes at the same time. */
+  /** Runs the check on all these nodes in parallel. */
   ChecksumCheck(NodeClient client, List<Node> nodes, Duration timeout) throws InterruptedException {
     ParallelTasks.forEach(nodes, node -> check(client, node, timeout))
         .forEach((node, failure) -> failure.ifPresent(one -> failures.put(node.name(), one)));
@@ -56,13 +56,20 @@ final class ChecksumCheck {
     return failures.values().stream().map(one -> one.node.name() + ": " + one.reason).toList();
   }
 
-  /** The verdict about an order replica, unless that of this check is worse. */
+  /**
+   * Merges this check into the result of comparing an order replica with the others. Returns the
+   * worse of the two results.
+   */
   VerifyReport.Replica verdict(VerifyReport.Replica replica) {
     return new VerifyReport.Replica(
         replica.node(), replica.orders(), replica.hash(), worse(replica.node(), replica.result()));
   }
 
-  /** The same for the catalogs. The only catalog of a store has a verdict only if it fails here. */
+  /**
+   * Merges this check into the results of comparing the catalog replicas, and keeps the worse
+   * result for each. A store with a single catalog replica has no comparison results, so that
+   * replica is listed only if it fails the checksum check.
+   */
   List<VerifyReport.Catalog> verdicts(List<VerifyReport.Catalog> compared) {
     Stream<VerifyReport.Catalog> all =
         compared.isEmpty()

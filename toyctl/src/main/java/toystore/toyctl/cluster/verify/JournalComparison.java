@@ -18,8 +18,9 @@ import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.nodes.RowCursor;
 
 /**
- * Compares the journals of the replicas record by record, and checks their running hash. Together
- * with the orders, the journal determines the checkouts, the cancellations and the feed.
+ * Compares the journals of the replicas with the leader's journal record by record, and checks the
+ * running hash that chains the records. The checkouts, the cancellations and the feed need no
+ * comparison of their own, because they are derived from the journal and the orders.
  */
 final class JournalComparison {
   private final Function<Node, RowCursor<JournalRecord>> open;
@@ -31,7 +32,9 @@ final class JournalComparison {
   private final List<String> findings = new ArrayList<>();
 
   /**
-   * @param records the number of records before the fence
+   * Creates a comparison that begins at the first record.
+   *
+   * @param records the number of journal records that every compared replica is known to have
    */
   JournalComparison(
       NodeClient client, Duration timeout, Node leader, long records, RowProgress progress) {
@@ -44,7 +47,10 @@ final class JournalComparison {
     return List.copyOf(findings);
   }
 
-  /** The verdict about the orders of a replica, unless that about its journal is worse. */
+  /**
+   * Merges the result for a replica's journal into the result for its orders. Returns the worse of
+   * the two results.
+   */
   VerifyReport.Replica verdict(VerifyReport.Replica orders) {
     VerifyReport.Result result = results.get(orders.node());
     return result == null || orders.result() == VerifyReport.Result.DIVERGED
@@ -53,9 +59,10 @@ final class JournalComparison {
   }
 
   /**
-   * Continues up to a number of records.
+   * Continues the comparison until the first {@code count} records have been read.
    *
-   * @return the units in these records, or null if the leader's journal cannot be used
+   * @return for each product and pool, the units that all records read so far have reserved,
+   *     ordered and returned; null if the leader's journal is damaged or could not be read
    */
   @Nullable Map<String, JournalChain.Units> upTo(long count, Collection<Node> replicas)
       throws InterruptedException {

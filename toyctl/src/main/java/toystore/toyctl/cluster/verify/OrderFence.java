@@ -23,8 +23,9 @@ import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
 /**
- * A fence in the order log: an entry that changes no data and marks an index. All replicas that
- * have applied the fence can be compared up to this index, even while clients add further orders.
+ * A fence in the Raft log of the order replicas: an entry that changes no data and marks an index.
+ * All replicas that have applied the fence can be compared up to this index, even while clients add
+ * further orders.
  *
  * @param leader the replica that appended the fence
  */
@@ -32,7 +33,7 @@ public record OrderFence(Node leader, LoggedOrder.Fence fence) {
   private static final Duration POLL = Duration.ofMillis(50);
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
-  /** The index of the fence in the log. */
+  /** Returns the index of the fence in the Raft log. */
   public long index() {
     return fence.index();
   }
@@ -103,7 +104,7 @@ public record OrderFence(Node leader, LoggedOrder.Fence fence) {
   }
 
   /**
-   * How far a replica has applied the order log.
+   * How far a replica has applied the Raft log.
    *
    * @param reached whether the replica has applied the fence
    * @param status the last status that the replica reported, or null if the replica never answered

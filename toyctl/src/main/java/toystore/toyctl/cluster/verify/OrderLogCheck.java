@@ -10,20 +10,26 @@ import toystore.internal.stored.order.LoggedOrder;
 import toystore.internal.text.ProductName;
 
 /**
- * Checks the rows of one order log: the order numbers have no gaps, and no order id or hold id
- * occurs twice. Also computes the ordered quantity of each product.
+ * Checks the orders that one replica stores (its order log): the order numbers have no gaps, and no
+ * order id or hold id occurs twice. Also computes the ordered quantity of each product.
  */
 final class OrderLogCheck implements Closeable {
   private static final int IDS_IN_MEMORY = 100_000;
 
   private final Map<String, Long> ordered = new TreeMap<>();
 
-  /** The id of order n has the position 2n, and the id of its hold has the next one. */
+  /**
+   * Finds duplicates among all order ids and hold ids. The id of order n is added at position 2n,
+   * and the id of its hold at position 2n + 1.
+   */
   private final RepeatedIds ids = new RepeatedIds(IDS_IN_MEMORY);
 
   private @Nullable String gap;
 
-  /** Counts the quantities of the orders that have no rows any more. */
+  /**
+   * Adds the quantities of the archived orders, whose rows the replica has deleted, to the ordered
+   * quantities.
+   */
   void addArchived(ArchivedOrders archived) {
     archived.quantities().forEach((name, sum) -> ordered.merge(name, sum, Long::sum));
   }
@@ -40,8 +46,8 @@ final class OrderLogCheck implements Closeable {
    * @param node the node to which the log belongs
    */
   void check(LoggedOrder row, long number, String node) throws IOException {
-    // An older version of the store might have written the name in a different Unicode form than
-    // the catalog.
+    // Normalize the product name, because an older version of the store might have written it in a
+    // different Unicode form than the catalog uses.
     Long _ = ordered.merge(ProductName.canonical(row.name()), (long) row.quantity(), Long::sum);
     if (gap != null) {
       return;

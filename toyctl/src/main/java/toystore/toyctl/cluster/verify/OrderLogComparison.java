@@ -17,10 +17,13 @@ import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.nodes.RowCursor;
 
 /**
- * Compares the order logs of the replicas row by row with the log of the leader. The comparison
- * never keeps a whole log in memory. All replicas could contain the same error, so {@link
- * OrderLogCheck} also checks the rows of the leader. Of the archived orders, the comparison uses
- * the summary that each replica keeps.
+ * Compares the order log of each replica (the orders that it stores) row by row with the order log
+ * of the leader. The comparison never keeps a whole order log in memory. All replicas could contain
+ * the same error, so {@link OrderLogCheck} also checks the rows of the leader.
+ *
+ * <p>The comparison ends at a <em>fence</em> ({@link OrderFence}), an entry of the Raft log that
+ * marks the same point on all replicas. Archived orders have no rows, so for them the comparison
+ * uses the summary that each replica keeps.
  */
 final class OrderLogComparison {
   private final NodeClient client;
@@ -33,9 +36,12 @@ final class OrderLogComparison {
   private final List<String> findings = new ArrayList<>();
 
   /**
-   * @param orders the number of orders before the fence, all of which are compared
-   * @param pageTimeout the limit for reading one page
-   * @param onlyReplica whether the store has one order replica, whose damage only the hashes show
+   * Creates a comparison of all orders before the fence.
+   *
+   * @param orders the number of orders before the fence
+   * @param pageTimeout the time limit for reading one page
+   * @param onlyReplica whether the store has only one order replica. There is then no other replica
+   *     to compare with, so the comparison recomputes the running hash of each row to detect damage
    */
   OrderLogComparison(
       NodeClient client,
@@ -127,7 +133,10 @@ final class OrderLogComparison {
     return logs.stream().map(this::verdict).toList();
   }
 
-  /** Returns null if the archived orders of the replica cannot be compared. */
+  /**
+   * Reads the replica's summary of its archived orders. Returns null and adds a finding if the
+   * summary cannot be read, or if the replica has meanwhile archived orders beyond the fence.
+   */
   private @Nullable ArchivedOrders archived(Node node) throws InterruptedException {
     try {
       ArchivedOrders archived = client.archived(node, pageTimeout);
@@ -237,7 +246,8 @@ final class OrderLogComparison {
     String error = rowCheck.firstError();
     if (error != null) {
       findings.addFirst(error);
-      // The stock must not be compared with a log that was read only in part.
+      // Do not overwrite the result INCOMPLETE. That result keeps the caller from comparing the
+      // stock with orders that were read only in part.
       if (leader.isEqualSoFar()) {
         leader.end(VerifyReport.Result.DIVERGED);
       }

@@ -22,9 +22,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the first id that occurs twice in a sequence of any length, with bounded memory. The first
- * ids stay in memory. The later ones are spread over temporary files by their hash, so that equal
- * ids share a file, and each file is then searched in the same way. An id needs 24 bytes on disk.
+ * Finds the first id that occurs twice in a sequence of any length, with bounded memory. Ids are
+ * kept in memory until the capacity is reached. Further ids are partitioned into temporary files by
+ * their hash, so that equal ids end up in the same file. Each file is then searched recursively in
+ * the same way. An id needs 24 bytes on disk.
  */
 final class RepeatedIds implements Closeable {
   private static final int FILES = 64;
@@ -69,7 +70,8 @@ final class RepeatedIds implements Closeable {
   }
 
   private Part partOf(UUID id) throws IOException {
-    // The hash depends on the depth, so that the ids of one file are spread again.
+    // The hash depends on the recursion depth. Otherwise all ids of one file would end up in the
+    // same file again at the next level.
     long high = new SplittableRandom(id.getMostSignificantBits() + depth).nextLong();
     int number = new SplittableRandom(high ^ id.getLeastSignificantBits()).nextInt(FILES);
     Part part = parts.get(number);

@@ -12,14 +12,28 @@ import org.jspecify.annotations.Nullable;
 import toystore.internal.stored.catalog.Stock;
 import toystore.internal.stored.journal.JournalChain;
 
-/** Compares the stock of each product and each pool with the order log (promise P3). */
+/**
+ * Checks that the catalog's stock of each product and each pool matches the orders and the journal
+ * (promise P3 in docs/internals/correctness.md).
+ *
+ * <p>Clients may buy during the check, so it uses three points in time. First, the catalog reports
+ * its stock. Next, a <em>fence</em> (an entry of the Raft log) marks which orders are counted.
+ * Last, the catalog reports its stock again.
+ */
 final class StockComparison {
   private final List<String> findings = new ArrayList<>();
   private final Map<String, JournalChain.Units> atFirst;
   private final Map<String, JournalChain.Units> atFence;
   private final Map<String, JournalChain.Units> atLast;
 
-  /** Takes the units in the journal up to the first stock report, the fence and the last report. */
+  /**
+   * Creates a comparison from the journal's totals of reserved, ordered and returned units, by
+   * product or pool.
+   *
+   * @param atFirst the totals of the records that the catalog had applied at its first stock report
+   * @param atFence the totals of the records before the fence
+   * @param atLast the totals of the records that the catalog had applied at its last stock report
+   */
   StockComparison(
       Map<String, JournalChain.Units> atFirst,
       Map<String, JournalChain.Units> atFence,
@@ -72,9 +86,10 @@ final class StockComparison {
   }
 
   /**
-   * Compares all pools of the catalog, and all pools that the journal names.
+   * Compares all pools of the catalog, and all pools that occur in the journal.
    *
-   * @param journalRead whether the journal could be read up to the last report
+   * @param journalRead whether all journal records that the last stock report reflects could be
+   *     read
    */
   List<VerifyReport.Product> comparePools(
       Stock.@Nullable Report before, Stock.Report after, boolean journalRead) {
@@ -110,7 +125,11 @@ final class StockComparison {
     return pools;
   }
 
-  /** The journal has all moves of a pool, so each report must agree with it exactly. */
+  /**
+   * Returns whether the stock of a pool equals the totals of the journal. Every reservation, sale
+   * and return of a pool's units is a journal record, so each stock report must agree with the
+   * journal exactly.
+   */
   private static boolean isExactPool(Stock pool, Map<String, JournalChain.Units> journal) {
     return isBalanced(pool, journal) && purchased(pool, journal) == 0;
   }
@@ -124,10 +143,13 @@ final class StockComparison {
   }
 
   /**
-   * Compares one product. If the first stock report counts an item as sold, an order before the
-   * fence must contain the item. If an order before the fence contains an item, the second stock
-   * report must count the item as sold, or as held if the catalog does not know of the order yet.
-   * The units of the journal are left out of this, because each report must reflect them exactly.
+   * Compares the stock of one product with its orders. Units that were ordered through journal
+   * records must match each stock report exactly.
+   *
+   * <p>Direct purchases have no journal record, so only bounds can be checked for them. Each unit
+   * that the first stock report counts as sold must be in an order before the fence. The last stock
+   * report must count each unit of such an order as sold, or as held if the catalog has not learned
+   * of the order yet.
    */
   private VerifyReport.Product compare(
       @Nullable Stock before, Stock after, @Nullable Long ordered) {
@@ -162,7 +184,10 @@ final class StockComparison {
     return journal.getOrDefault(stock.name(), JournalChain.Units.NONE);
   }
 
-  /** The units that purchases outside the journal have taken, whether they came back or not. */
+  /**
+   * Returns the number of units that the stock attributes to direct purchases, which have no
+   * journal record. The number includes purchased units that were returned later.
+   */
   private static long purchased(Stock stock, Map<String, JournalChain.Units> journal) {
     return stock.sold() - units(journal, stock).ordered() + units(journal, stock).returned();
   }

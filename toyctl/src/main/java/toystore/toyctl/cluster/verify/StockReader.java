@@ -34,7 +34,9 @@ public final class StockReader {
     this(config.nodes(Role.CATALOG), client);
   }
 
-  /** Asks these replicas in turn. */
+  /**
+   * Creates a reader that asks these catalog replicas one after another, until the leader answers.
+   */
   public StockReader(List<Node> catalogs, NodeClient client) {
     this.catalogs = catalogs;
     this.client = client;
@@ -68,10 +70,10 @@ public final class StockReader {
 
   /**
    * Waits until no hold (reservation of stock) is open, and returns the stock. Stops waiting if the
-   * deadline passes, or if the sum of held and sold items increases, because clients are then still
-   * buying.
+   * deadline passes, or if the sum of held, reserved and sold units increases, because clients are
+   * then still buying.
    *
-   * @param records the number of records of the journal that the stock must reflect
+   * @param records the number of journal records that the catalog must have applied to the stock
    * @return the stock, or null if no catalog leader answered before the deadline
    */
   Stock.@Nullable Report readWithoutHolds(long records, Deadline deadline)
@@ -85,7 +87,8 @@ public final class StockReader {
       deadline.pause(POLL);
       Stock.Report next = read(deadline);
       if (next == null) {
-        // The last read before the deadline has little time, so it may get no answer.
+        // A read just before the deadline has almost no time and may get no answer. In that case,
+        // return the previous report.
         return deadline.passed() ? last : null;
       }
       boolean clientsAreBuying = heldAndSold(next) > heldAndSold(last);
@@ -98,11 +101,12 @@ public final class StockReader {
   }
 
   /**
-   * Waits until each of these products was without holds once, so that its earlier purchases are
-   * settled. Unlike {@link #readWithoutHolds}, it does not stop because clients are buying.
+   * Waits until each of these products has been seen without an open hold at least once. The
+   * catalog has then recorded the outcome of all earlier purchases of these products. Unlike {@link
+   * #readWithoutHolds}, this method keeps waiting while clients are buying.
    *
-   * @param records the number of records of the journal that the stock should reflect
-   * @return the last stock that was read, also if the deadline has passed
+   * @param records the number of journal records that the catalog should have applied to the stock
+   * @return the last stock that was read, even if the deadline has passed
    */
   public Stock.Report awaitSettled(
       Stock.Report first, Collection<String> products, long records, Deadline deadline)

@@ -19,10 +19,13 @@ import toystore.toyctl.cluster.RowProgress;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
 /**
- * Verifies promises P2 to P4 of docs/internals/correctness.md on a running store, with or without
- * load. The verifier first reads the stock and appends a fence (an entry that marks an index) to
- * the order log. The verifier then compares all rows of all replicas up to the fence, compares the
- * catalog nodes, and reads the stock again.
+ * Verifies on a running store, with or without load, that no order exists twice, that the stock
+ * matches the orders, and that all replicas have the same rows (promises P2 to P4 in
+ * docs/internals/correctness.md).
+ *
+ * <p>The verifier first reads the stock, and appends a <em>fence</em> (an entry that marks an
+ * index) to the Raft log of the order replicas. It then compares all rows of all order replicas up
+ * to the fence, compares the catalog nodes, and reads the stock again.
  */
 public final class Verifier {
   private final StoreConfig config;
@@ -33,7 +36,9 @@ public final class Verifier {
   private boolean stoppedWaiting;
 
   /**
-   * @param timeout the time limit of each step, for example reading one page of a log or waiting
+   * Creates a verifier for one run.
+   *
+   * @param timeout the time limit of each step, for example reading one page of orders or waiting
    *     until no hold (reservation of stock) is open
    */
   public Verifier(StoreConfig config, NodeClient client, Duration timeout) {
@@ -48,14 +53,14 @@ public final class Verifier {
   }
 
   /**
-   * Whether a hold was still open at the time limit. This is no finding, because the stock can add
-   * up with open holds.
+   * Returns whether a hold was still open when the time limit ended the wait. This is not reported
+   * as a problem, because the stock can be correct while holds are open.
    */
   public boolean stoppedWaiting() {
     return stoppedWaiting;
   }
 
-  /** How far the comparison has come. Any thread may ask. */
+  /** Returns the progress of the comparison as text. Any thread may call this method. */
   public String progress() {
     return rows.text();
   }
@@ -94,7 +99,9 @@ public final class Verifier {
     var atFirst = journals.upTo(before == null ? 0 : before.records(), comparable.keySet());
     var atFence = journals.upTo(fence.records(), comparable.keySet());
     if (after != null && after.records() > fence.records()) {
-      // The catalog may have followed another leader since, whose records this replica must get.
+      // The catalog has applied journal records that come after the fence. It may have read them
+      // from a new order leader, so the replica whose journal is read here may not have them yet.
+      // Append a second fence, and wait until that replica has applied it.
       Deadline later = Deadline.in(timeout);
       logRead &=
           OrderFence.append(config, client, timeout, later)
@@ -185,7 +192,7 @@ public final class Verifier {
     return replicas.keySet().stream().findFirst().map(Node::name).orElse(null);
   }
 
-  /** Whether the order log of this replica was read up to the fence. */
+  /** Returns whether the orders of this replica were read up to the fence. */
   private static boolean isComplete(@Nullable String node, List<VerifyReport.Replica> replicas) {
     return replicas.stream()
         .anyMatch(replica ->

@@ -16,11 +16,12 @@ import toystore.toyctl.cluster.TextTable;
  * The result of a verification: whether the replicas contain the same rows, and whether the stock
  * matches the orders.
  *
- * @param index the index of the order log at which the replicas were compared
+ * @param index the index of the Raft log at which the order replicas were compared
  * @param catalogs the results for the catalog nodes, or no results if there is only one catalog
  *     node and its rows are intact
  * @param stock the results for the products
- * @param pools the results for the pools; their ordered units are those that orders took from them
+ * @param pools the results for the pools. For a pool, {@code ordered} is the number of units that
+ *     orders have taken from the pool
  */
 public record VerifyReport(
     Result result,
@@ -66,7 +67,7 @@ public record VerifyReport(
   /**
    * The result for one catalog node.
    *
-   * @param index the index of the catalog log at which the catalog nodes were compared
+   * @param index the index of the catalog's Raft log at which the catalog nodes were compared
    * @param hash the hash of the products and open holds of the catalog node
    */
   public record Catalog(String node, @Nullable Long index, @Nullable String hash, Result result) {
@@ -78,11 +79,12 @@ public record VerifyReport(
   /**
    * The result for one product or pool.
    *
-   * @param ordered the ordered quantity in the order log, or null if no order log could be read
-   * @param exact whether the stock matches the orders (promise P3), or null if no order log could
-   *     be read
-   * @param returned the ordered units that cancellations have put on hand again
-   * @param shortfall the stocked units that a restored catalog had to assume
+   * @param ordered the total quantity in the orders, or null if the orders could not be read
+   * @param exact whether the stock matches the orders (promise P3 in
+   *     docs/internals/correctness.md), or null if the orders could not be read
+   * @param returned the ordered units that cancellations have put back into stock
+   * @param shortfall the units that buyers have in excess of the recorded stock, which can happen
+   *     after the catalog was restored from an older backup. They are included in {@code stocked}
    */
   public record Product(
       String name,
@@ -142,7 +144,10 @@ public record VerifyReport(
         + (index == null ? "" : " at index " + index + " of the Raft log");
   }
 
-  /** The columns of checkouts appear only if a product has such units. */
+  /**
+   * Returns a table of products or pools. The columns RESERVED, RETURNED and SHORTFALL appear only
+   * if some row has a value above zero in one of them.
+   */
   private static String stockTable(String kind, List<Product> listed) {
     boolean sales =
         listed.stream()
@@ -179,7 +184,10 @@ public record VerifyReport(
     return table.render();
   }
 
-  /** The products or the pools as text. The JSON output always contains all of them. */
+  /**
+   * Returns the products or the pools as text. A long list is shortened to the entries whose stock
+   * does not match the orders. The JSON output always contains all entries.
+   */
   private static String section(String kind, List<Product> all) {
     if (all.size() <= MAX_LISTED) {
       return stockTable(kind, all);
