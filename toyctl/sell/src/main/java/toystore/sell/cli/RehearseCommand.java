@@ -40,7 +40,10 @@ import toystore.toyctl.cluster.nodes.NodeClient;
 public final class RehearseCommand extends ToyctlCommand {
   private static final Duration POLL = Duration.ofMillis(500);
 
-  /** A front end ends its wait and its rehearsal by itself, in half of this time. */
+  /**
+   * How long the command waits for the rehearsal of one front end. The front end ends the rehearsal
+   * by itself within half of this time, including any wait before the rehearsal starts.
+   */
   private static final Duration LIMIT = Duration.ofMinutes(5);
 
   @Parameters(paramLabel = "FRONTEND", description = "Names of front ends (default: all).")
@@ -73,7 +76,7 @@ public final class RehearseCommand extends ToyctlCommand {
           failures.add(failure(ExitCode.FAILED, state.sentence(), "toyctl status"));
         }
       } catch (ToyctlException e) {
-        // The other front ends gain from their rehearsals all the same.
+        // Continue with the remaining front ends, whose rehearsals are still useful.
         failures.add(e);
       } catch (InterruptedException e) {
         throw new ToyctlException(
@@ -103,7 +106,7 @@ public final class RehearseCommand extends ToyctlCommand {
     if (stop) {
       throw failure(ExitCode.USAGE, "--stop takes no --duration", "toyctl rehearse --stop");
     }
-    // The throwaway store needs some seconds to start.
+    // A rehearsal takes at least 10 s, because its throwaway store needs a few seconds to start.
     if (duration.toSeconds() < 10 || duration.compareTo(RehearsalState.LONGEST) > 0) {
       throw failure(
           ExitCode.USAGE, "--duration must be from 10s to 90s", "toyctl rehearse --duration 30s");
@@ -159,7 +162,10 @@ public final class RehearseCommand extends ToyctlCommand {
     }
   }
 
-  /** People read of a failure only in the error. */
+  /**
+   * Prints the final state of each rehearsal. The text output leaves out failed rehearsals, because
+   * the command's error message reports them.
+   */
   private void print(List<RehearsalState> states) {
     if (output.isForPeople()) {
       states.stream()

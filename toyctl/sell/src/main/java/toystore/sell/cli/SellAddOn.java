@@ -29,7 +29,10 @@ import toystore.toyctl.cli.context.HostZone;
 import toystore.toyctl.cli.extension.AddOn;
 import toystore.toyctl.cli.usage.ListedCommand;
 
-/** The commands of sellers, and the reader of product files. */
+/**
+ * The toyctl add-on for selling. It provides the commands for sellers, and reads the product file
+ * with which {@code toyctl up} fills a new store.
+ */
 public final class SellAddOn implements AddOn {
   @Override
   public List<ListedCommand> commands() {
@@ -62,11 +65,12 @@ public final class SellAddOn implements AddOn {
   public Optional<String> firstProducts(
       CommandContext context, Path file, ColumnsOption columns, boolean isNewStore) {
     StoreConfig config = context.settings().load();
-    // A store that is not new ignores the file, so no doubt about its times or prices may stop the
-    // start.
+    // Only for a new store can a time with an ambiguous zone, or a price that does not fit the
+    // currency, stop the start. An existing store ignores the file.
     Supplier<ZoneId> zone =
         isNewStore ? () -> HostZone.forTypedTime(config.zone()) : config::zoneId;
-    // The shipped toys are for trying the store out, and keep their prices in every currency.
+    // The example toys of the distribution are only for trying the store out, so their prices are
+    // accepted in every currency.
     boolean obeysCurrency = isNewStore && !file.equals(context.distribution().shippedCatalog());
     StoreCurrency currency =
         obeysCurrency ? new StoreCurrency(config::currency) : StoreCurrency.NONE;

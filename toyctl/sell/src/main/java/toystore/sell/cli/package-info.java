@@ -1,4 +1,7 @@
-/** The entry of the add-on for selling, and the command that warms a store up for a sale. */
+/**
+ * The entry point of the toyctl add-on for selling, and the command that warms a store up for a
+ * sale.
+ */
 @NullMarked
 package toystore.sell.cli;
 

@@ -30,38 +30,59 @@ import toystore.protocol.api.Order;
 import toystore.protocol.api.PoolUse;
 
 /**
- * Rebuilds the queue of one pool from the full feed, and checks that nobody passed anybody in it.
+ * Replays the feed to rebuild the queue of one pool, and checks that the checkouts were served in
+ * the right order.
  *
- * <p>The feed does not tell the stock. So a basket has passed an earlier one only if that one needs
- * no more of any product, and thus of any pool: then it would certainly have fitted too.
+ * <p>When a pool opens, a random <em>draw</em> orders the checkouts that are waiting for it. Later
+ * checkouts queue behind them. A buyer <em>overtakes</em> a waiting checkout by getting units
+ * although that checkout is further ahead. This is allowed if the overtaken basket does not fit
+ * into the free stock.
  *
- * <p>A checkout that expired within the next 30 s does not count as passed. Suppose that a queue is
- * switched off: the store then needs many rounds to expire its checkouts, and serves newcomers
- * meanwhile. If a checkout was passed at a time when this may have happened, the verdict is
- * unknown.
+ * <p>The feed does not contain the stock. So overtaking is a violation only if the overtaken basket
+ * needs no more of any product, and thus of any pool, than the served basket. It would then
+ * certainly have fitted too.
+ *
+ * <p>Overtaking is no violation either if the overtaken checkout expired within the next 30 s,
+ * because the store may already have decided to expire it. That delay can be longer when a queue is
+ * switched off: the store then needs many rounds to expire all waiting checkouts, and serves new
+ * buyers meanwhile. If a checkout was overtaken at a time when this may have been happening, the
+ * verdict is unknown.
  */
 public final class DrawCheck {
   private static final int MOST_LISTED = 10;
 
   /**
-   * The store passes over a checkout that it is about to end, for example because of a limit, and
-   * logs the end afterwards. So nobody can pass a checkout for this long before it expires.
+   * The delay that the check allows between the store's decision to expire a checkout and the
+   * expiry event. The store skips a checkout that it is about to expire, for example because of a
+   * customer's limit, and records the expiry afterwards. So overtaking a checkout within this time
+   * before its expiry is no violation.
    */
   private static final Duration ENDING = Duration.ofSeconds(30);
 
-  /** The catalog's clock opens a pool, and the order leader's clock dates the draw. */
+  /**
+   * How far the timestamp of a draw may lie before the pool's opening time. The two can differ,
+   * because the catalog's clock opens the pool, whereas the order leader's clock dates the draw.
+   */
   private static final Duration CLOCKS_DIFFER = Duration.ofSeconds(5);
 
   /** The result of the check. */
   public enum Verdict {
-    /** There was a draw, nobody stood before it, and nobody passed anybody. */
+    /** There was a draw, no checkout was ahead of the drawn ones, and no violation was found. */
     FOLLOWED,
     VIOLATED,
-    /** The events do not suffice to rebuild the queue. */
+    /**
+     * The events are not sufficient to rebuild the queue, or to decide whether its order was
+     * violated.
+     */
     UNKNOWN,
-    /** Nobody passed anybody, but the entries of a draw stood behind earlier ones. */
+    /**
+     * No violation was found, but checkouts that took no part in a draw were ahead of the drawn
+     * ones.
+     */
     PRECEDED,
-    /** Nobody passed anybody in the order of entry. */
+    /**
+     * There was no draw, and the turns did not violate the order in which the checkouts entered.
+     */
     NO_DRAW;
 
     @JsonValue
@@ -72,19 +93,22 @@ public final class DrawCheck {
   }
 
   /**
-   * What the events have shown.
+   * The result of the check, with its statistics.
    *
-   * @param entries the checkouts that have ever waited
-   * @param turns those of them that were reserved
-   * @param waiting those of them that still wait
-   * @param skipped those of them that a later basket overtook, because they may not have fitted
-   * @param violations how often a basket passed another one, or a place changed
-   * @param findings the first violations, the first entries that stood before a draw, and why the
-   *     verdict is unknown
-   * @param drawnTurns the turns of checkouts whose place came from a draw
-   * @param aheadOfDraw the checkouts that stood before the entries of a draw, and had their turn or
-   *     still wait
-   * @param servedBeforeDraw the checkouts and purchases that took units before the first draw
+   * @param entries the number of checkouts that have ever waited in the queue
+   * @param turns the number of these checkouts that got their turn, and so were reserved
+   * @param waiting the number of these checkouts that still wait
+   * @param skipped the number of these checkouts that were overtaken without a violation, because
+   *     their baskets may not have fitted
+   * @param violations how often a checkout was wrongly overtaken, or a later draw changed a
+   *     position that an earlier draw had assigned
+   * @param findings sentences that describe the first violations, the first checkouts that were
+   *     ahead of a draw, and the reason why the verdict is unknown
+   * @param drawnTurns the number of turns of checkouts whose position came from a draw
+   * @param aheadOfDraw the number of checkouts that were ahead of the drawn ones without taking
+   *     part in that draw, and that had their turn or still wait
+   * @param servedBeforeDraw the number of checkouts and purchases that took units before the first
+   *     draw
    */
   public record Report(
       String pool,
@@ -102,19 +126,22 @@ public final class DrawCheck {
       int servedBeforeDraw) {}
 
   /**
-   * A checkout that has waited.
+   * The position of a checkout that has waited in the queue.
    *
-   * @param place begins with 1
-   * @param draw the number of the draw that gave the place, from 1; null if the entry gave it
+   * @param place the position, starting at 1
+   * @param draw the number of the draw that assigned the position, starting at 1; null if the
+   *     position comes from the order in which the checkouts entered
    * @param outcome waiting, turn, released or expired
    */
   public record Place(int place, String checkout, @Nullable Integer draw, String outcome) {}
 
   /**
-   * A {@link Place} that can be published, because it does not tell the checkout's id.
+   * A {@link Place} that can be published, because a hash replaces the checkout's secret id.
    *
-   * @param lot the SHA-256 of {@code SEED:ID} in hex
-   * @param seed that of the draw; without a draw it is null, and SEED is empty
+   * @param lot the SHA-256 hash of the text {@code SEED:ID} in hex, where SEED is the draw's seed
+   *     and ID is the checkout's id
+   * @param seed the random seed of the checkout's draw. It is null if the checkout was in no draw,
+   *     and SEED is then the empty string
    */
   public record Lot(
       int place, String lot, @Nullable Integer draw, @Nullable String seed, String outcome) {}
@@ -127,13 +154,20 @@ public final class DrawCheck {
     long rank;
     long doubtfulFromMs = Long.MAX_VALUE;
 
-    /** From this time on, the store may have been ending it together with a long queue. */
+    /**
+     * The start of the run of expiries (see {@code runFromMs}) during which this checkout ended, or
+     * {@code Long.MAX_VALUE} if there was no such run. From that time on, the store may have been
+     * expiring the whole queue, including this checkout.
+     */
     long inRunFromMs = Long.MAX_VALUE;
 
     @Nullable Integer draw;
     String outcome = "waiting";
 
-    /** The first draw whose entries stood behind this one. */
+    /**
+     * The number of the first draw whose checkouts were all put behind this checkout, or null if
+     * there was no such draw.
+     */
     @Nullable Integer aheadOf;
 
     Entry(String id, long enteredMs, SortedMap<String, Integer> basket) {
@@ -157,23 +191,39 @@ public final class DrawCheck {
   private final NavigableMap<Long, Entry> queue = new TreeMap<>();
   private final NavigableMap<Long, Entry> notOvertaken = new TreeMap<>();
 
-  /** The waiting checkouts by the text of their basket. Maps of small numbers hash badly. */
+  /**
+   * The waiting checkouts, grouped by identical baskets. The map key is the basket as a string,
+   * because maps of small numbers have poorly distributed hash codes.
+   */
   private final Map<String, NavigableSet<Entry>> byBasket = new HashMap<>();
 
-  /** The first of each set in {@link #byBasket}, by the first product of its basket. */
+  /**
+   * The frontmost checkout of each set in {@link #byBasket}, grouped by the name of the first
+   * product in its basket.
+   */
   private final Map<String, NavigableSet<Entry>> heads = new HashMap<>();
 
   private final Set<String> reserved = new HashSet<>();
   private final List<Draw> draws = new ArrayList<>();
   private final List<String> violations = new ArrayList<>();
 
-  /** What the events do to the queue. It runs later, when the end of each checkout is known. */
+  /**
+   * The operations on the queue, in the order of their events. They run only after all events have
+   * been read, because judging an overtaking requires knowing when the overtaken checkout ended.
+   */
   private final List<Runnable> steps = new ArrayList<>();
 
-  /** The feed is read at least up to this time. */
+  /**
+   * The time at which this check was created. The check assumes that it receives all events up to
+   * this time.
+   */
   private final long readAtMs = System.currentTimeMillis();
 
-  /** The latest run of expiries without a turn, with {@link #ENDING} before and after it. */
+  /**
+   * The start of the latest <em>run of expiries</em>: a period in which waiting checkouts kept
+   * expiring without having had a turn. Each such expiry adds the time {@link #ENDING} before and
+   * after it to the run. The run ends at {@code runUntilMs}.
+   */
   private long runFromMs = Long.MAX_VALUE;
 
   private long runUntilMs = Long.MIN_VALUE;
@@ -190,9 +240,10 @@ public final class DrawCheck {
   private @Nullable String doubt;
 
   /**
-   * Begins with an empty queue.
+   * Creates a check that starts with an empty queue.
    *
-   * @param uses the pools of each product; products that do not use this pool are left out
+   * @param uses the pools that each product uses, by product name. Products that do not use this
+   *     pool are ignored
    */
   public DrawCheck(String pool, Map<String, List<PoolUse>> uses) {
     this.pool = pool;
@@ -207,17 +258,26 @@ public final class DrawCheck {
     return uses.stream().anyMatch(use -> use.name().equals(pool));
   }
 
-  /** Says, before the first event, that archiving has removed the beginning of the feed. */
+  /**
+   * Tells the check that archiving has removed the beginning of the feed. Call it before the first
+   * event.
+   */
   public void markFeedAsCut() {
     feedIsCut = true;
   }
 
-  /** Says when the pool opens, so that the check can miss the draw of that opening. */
+  /**
+   * Tells the check when the pool opens, so that it can detect that the draw for this opening is
+   * missing.
+   */
   public void expectDrawAt(Instant opening) {
     this.opening = opening;
   }
 
-  /** Makes the findings name each checkout by its {@link Lot}. Call it before the first result. */
+  /**
+   * Makes the findings identify each checkout by the hash in its {@link Lot} instead of its secret
+   * id. Call it before requesting any result.
+   */
   public void hideIds() {
     hidesIds = true;
   }
@@ -235,7 +295,10 @@ public final class DrawCheck {
     return HexFormat.of().formatHex(draw.lot(entry.id));
   }
 
-  /** Takes the next event of the full feed. Events that do not concern the pool have no effect. */
+  /**
+   * Processes the next event of the unfiltered feed. Events that do not concern the pool have no
+   * effect.
+   */
   public void accept(FeedEvent event) {
     switch (event.data()) {
       case Draw draw when draw.name().equals(pool) -> {
@@ -243,7 +306,7 @@ public final class DrawCheck {
         steps.add(() -> draw(draw));
       }
       case Draw other -> steps.add(() -> requireNoEntryOf(other));
-      // The buyer of an exchange has the places already.
+      // Ignore exchanges. Their buyers already have seats, so they overtake nobody.
       case Checkout checkout when checkout.exchangeOf() == null -> accept(event, checkout);
       case Order order when order.checkout() == null && products.containsKey(order.name()) ->
           addOutsider(
@@ -281,7 +344,8 @@ public final class DrawCheck {
         }
       }
       case "checkout.confirmed" -> {
-        // A late payment takes its units anew.
+        // A checkout that is confirmed without a current reservation, as after a late payment,
+        // takes its units at this time like a buyer who has not waited.
         if (!reserved.remove(id)) {
           addOutsider(outsider, basket, event);
         }
@@ -305,14 +369,18 @@ public final class DrawCheck {
     }
   }
 
-  /** The beginning of the latest run if it lasts until this time, or else the largest value. */
+  /**
+   * Returns the start of the latest run of expiries if that run lasts at least until this time.
+   * Otherwise returns {@code Long.MAX_VALUE}.
+   */
   private long runAround(long timeMs) {
     return timeMs <= runUntilMs ? runFromMs : Long.MAX_VALUE;
   }
 
   /**
-   * Whether the store may have been ending this checkout. When a queue is switched off or a close
-   * is undone, it serves newcomers while it ends the queue over many rounds.
+   * Returns whether the store may already have been about to expire this checkout at the given
+   * time. When a queue is switched off or a closed pool is opened again, the store expires the old
+   * waiting checkouts over many rounds, and serves new buyers meanwhile.
    */
   private boolean mayBeEnding(Entry entry, long timeMs) {
     return timeMs
@@ -329,7 +397,10 @@ public final class DrawCheck {
     servedBeforeDraw += lastDrawMs == Long.MIN_VALUE ? 1 : 0;
   }
 
-  /** Somebody who was not seen waiting has taken units. */
+  /**
+   * Records that a buyer has taken units without having been seen in the queue. Adds a step that
+   * checks whether this buyer has wrongly overtaken a waiting checkout.
+   */
   private void addOutsider(Supplier<String> who, Map<String, Integer> basket, FeedEvent event) {
     countIfBeforeDraw();
     if (waiting.isEmpty()) {
@@ -416,8 +487,9 @@ public final class DrawCheck {
   }
 
   /**
-   * Null unless this checkout waited through the opening, and the feed has no draw for it. That is
-   * only a doubt, because a seller can give an open pool an opening that has passed.
+   * Returns a finding if this checkout waited through the pool's opening but the feed has no draw
+   * for that opening. Otherwise returns null. The finding only makes the verdict unknown and is no
+   * violation, because a seller can give an already open pool an opening time in the past.
    */
   private @Nullable String missedDraw(Entry entry, long turnMs) {
     if (opening == null) {
@@ -431,7 +503,11 @@ public final class DrawCheck {
         : null;
   }
 
-  /** Returns a checkout before this rank that could certainly have been filled, or null. */
+  /**
+   * Records that a basket was served ahead of all waiting checkouts with a lower rank. Returns one
+   * of these checkouts whose basket would certainly have fitted too, which is a violation. Returns
+   * null if there is none.
+   */
   private @Nullable Entry overtake(long rank, Map<String, Integer> basket, long timeMs) {
     Collection<Entry> overtaken = notOvertaken.headMap(rank).values();
     for (Entry entry : overtaken) {
@@ -485,7 +561,7 @@ public final class DrawCheck {
   }
 
   private NavigableSet<Entry> sameBasket(Entry entry) {
-    // No name contains a line break.
+    // A line break is a safe separator, because no product name contains one.
     StringBuilder key = new StringBuilder();
     entry.basket.forEach((name, units) -> key.append(name).append('\n').append(units).append('\n'));
     return byBasket.computeIfAbsent(key.toString(), _ -> new TreeSet<>(BY_RANK));
@@ -495,7 +571,7 @@ public final class DrawCheck {
     return heads.computeIfAbsent(entry.basket.firstKey(), _ -> new TreeSet<>(BY_RANK));
   }
 
-  /** The result, once all events are taken. */
+  /** Returns the result. Call it after all events have been passed to the check. */
   public Report report() {
     runSteps();
     String unknown =
@@ -551,7 +627,7 @@ public final class DrawCheck {
     return all.stream().sorted(BY_RANK);
   }
 
-  /** Every checkout that has waited, in the order of the queue. */
+  /** Returns every checkout that has waited, in the order of the queue. */
   public List<Place> places() {
     List<Place> places = new ArrayList<>();
     for (Entry entry : inOrder().toList()) {
@@ -560,7 +636,7 @@ public final class DrawCheck {
     return places;
   }
 
-  /** Like {@link #places}, without the ids. */
+  /** Returns the same list as {@link #places}, with hashes instead of the secret checkout ids. */
   public List<Lot> lots() {
     List<Lot> lots = new ArrayList<>();
     for (Entry entry : inOrder().toList()) {

@@ -1,4 +1,7 @@
-/** Checks that the turns in a pool's queue followed its draw. */
+/**
+ * Checks that a pool's queue served its waiting checkouts in the order that the random draw at the
+ * opening gave them.
+ */
 @NullMarked
 package toystore.sell.draw;
 

@@ -44,7 +44,7 @@ public final class CallOffCommand extends ToyctlCommand {
 
   private final Set<String> warned = new HashSet<>();
 
-  /** Whether an earlier attempt has ended the call-off. */
+  /** Whether the call-off was already complete before this command started. */
   private boolean wasDone;
 
   @Parameters(paramLabel = "NAME", description = "Name of the pool.")
@@ -61,7 +61,7 @@ public final class CallOffCommand extends ToyctlCommand {
   @Override
   public Integer call() throws IOException, InterruptedException {
     name = ProductName.canonical(name);
-    var _ = request(true); // Refuses wrong choices before the search.
+    var _ = request(true); // Rejects invalid options before the search for the orders.
     StoreConfig config = context.settings().load(OWN_PORTS);
     StoreCalls store = context.clients().store(config);
     String what = PoolReader.what(name);
@@ -72,7 +72,8 @@ public final class CallOffCommand extends ToyctlCommand {
       return ExitCode.OK;
     }
 
-    // The catalog may wait for doubt-after before it asks what has become of held units.
+    // Held units may still become orders, so the call-off waits for them. The catalog may wait for
+    // the time in catalog.doubt-after before it asks for the outcome of a hold.
     Duration patience = config.catalog().doubtAfter().plus(timeout);
     context.interruption().interruptThisThread();
     CallOff last =
@@ -114,7 +115,12 @@ public final class CallOffCommand extends ToyctlCommand {
         .forEach(output::warn);
   }
 
-  /** Shows the preview. Returns false after a dry run, and fails unless the seller agrees. */
+  /**
+   * Shows the preview, and asks the seller for confirmation unless {@code --yes} was given. Returns
+   * false for a dry run, and true if the call-off may begin.
+   *
+   * @throws ToyctlException if a product has no refund choice, or if the seller does not confirm
+   */
   private boolean approve(CalledOff preview) throws IOException, InterruptedException {
     String open =
         preview.products().stream()
@@ -158,7 +164,10 @@ public final class CallOffCommand extends ToyctlCommand {
     return true;
   }
 
-  /** No refund can be undone, so the question is never skipped for lack of a terminal. */
+  /**
+   * Asks the seller to confirm the call-off. Without a terminal it fails instead of skipping the
+   * question, because refunds cannot be undone.
+   */
   private void confirm(String effects) throws IOException, InterruptedException {
     String withoutQuestion = context.invocation().withOption("--yes");
     if (!output.canAsk()) {
@@ -174,7 +183,11 @@ public final class CallOffCommand extends ToyctlCommand {
     }
   }
 
-  /** Repeats the request until it is done, or has only waited for held units for too long. */
+  /**
+   * Repeats the call-off request until the store reports that the call-off is done, and returns the
+   * last answer. Gives up earlier if units are still held and no further order has been refunded
+   * for the time {@code patience}.
+   */
   private CallOff run(Sales sales, CallOff preview, Duration patience) throws InterruptedException {
     output.describeProgress(() -> "calling off the " + PoolReader.what(name));
     long expected = CalledOff.since(preview, preview, wasDone).orders();
@@ -186,7 +199,8 @@ public final class CallOffCommand extends ToyctlCommand {
         CallOff answer = sales.callOff(name, request);
         request = request.after(answer);
         CalledOff now = CalledOff.since(preview, answer, wasDone);
-        // A new leader counts from the beginning.
+        // Only a new maximum of refunded orders is progress. The sums can drop, because a new order
+        // leader starts counting again from zero.
         if (!answer.done() && now.orders() > (reached == null ? 0 : reached.orders())) {
           reached = now;
           stalled = Deadline.in(patience);
@@ -200,7 +214,8 @@ public final class CallOffCommand extends ToyctlCommand {
         output.warn("so far, this command has refunded at least " + reached.inWords());
       }
       if (e instanceof StoreException refused && refused.status() == 400) {
-        // The preview has accepted the arguments, so the store has changed since.
+        // The store accepted the same arguments for the preview. So this is not a usage error: the
+        // store's data have changed since the preview.
         throw new ToyctlException(
             ExitCode.FAILED,
             PoolReader.what(name),

@@ -13,13 +13,17 @@ import toystore.toyctl.cli.context.Plural;
 import toystore.toyctl.cluster.TextTable;
 
 /**
- * The output: what has happened since the command began, or in a dry run what would.
+ * The output of {@code toyctl pool call-off}: the refunds and releases since the command began. In
+ * a dry run, it has those that the command would make.
  *
- * @param released the number of reservations
- * @param waiting the checkouts that waited in the pool's queue
- * @param byHand the money, with that of earlier attempts, for which the shop has no payment
- * @param owed the part of that money which the store has noted for payouts
- * @param free the money, with that of earlier attempts, that nobody has paid
+ * @param released the number of released reservations
+ * @param waiting the number of checkouts that waited in the pool's queue
+ * @param byHand the refunded money that staff must return themselves, because it was not paid
+ *     through the shop. It includes the refunds of earlier runs of the command
+ * @param owed the part of {@code byHand} that the store has recorded as owed to buyers until staff
+ *     record a payout
+ * @param free the refunded amount that no buyer had paid, and that is therefore not paid back. It
+ *     includes the refunds of earlier runs of the command
  */
 record CalledOff(
     String pool,
@@ -37,7 +41,8 @@ record CalledOff(
   /**
    * The sums of one product; see {@link CallOff.Row}.
    *
-   * @param earlierOrders the orders that an earlier attempt has refunded; no other sum has them
+   * @param earlierOrders the number of orders that an earlier run of the command has refunded. They
+   *     are not included in {@code orders}, {@code tickets} and {@code amount}
    */
   record Row(
       String name,
@@ -50,7 +55,12 @@ record CalledOff(
       long earlierOrders,
       BigDecimal earlierAmount) {}
 
-  /** The store's sums, less those that were refunded at the time of the preview. */
+  /**
+   * Returns the sums of the store's answer {@code now}, less the refunds that had already been made
+   * at the time of the preview.
+   *
+   * @param wasDone whether the call-off was already complete before this command started
+   */
   static CalledOff since(CallOff preview, CallOff now, boolean wasDone) {
     Map<String, CallOff.Row> earlier =
         preview.products().stream().collect(Collectors.toMap(CallOff.Row::name, row -> row));
@@ -85,7 +95,7 @@ record CalledOff(
         amount);
   }
 
-  /** Such as {@code 70.00 for 2 orders}. */
+  /** Describes the refunds, for example as {@code 70.00 for 2 orders}. */
   String inWords() {
     return amount + " for " + Plural.of(orders, "order", "orders");
   }

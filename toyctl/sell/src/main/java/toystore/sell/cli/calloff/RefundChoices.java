@@ -12,7 +12,10 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.ToyctlException;
 
-/** The options with which the seller chooses for each product. */
+/**
+ * The options of {@code toyctl pool call-off} with which the seller chooses how the tickets of each
+ * product are refunded.
+ */
 final class RefundChoices {
   @Option(
       names = "--cancel",
@@ -51,7 +54,7 @@ final class RefundChoices {
   }
 
   private static CallOffRequest.Item refunding(String pair, StoreCurrency currency) {
-    // The name of a product can contain this sign, but an amount cannot.
+    // Split at the last '=', because a product's name can contain one, but an amount cannot.
     int sign = pair.lastIndexOf('=');
     if (sign < 1 || sign == pair.length() - 1) {
       throw wrong(pair, "--refund needs a product and an amount, as in Pass=20");

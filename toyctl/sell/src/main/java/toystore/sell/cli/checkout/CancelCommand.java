@@ -117,7 +117,8 @@ public final class CancelCommand extends ToyctlCommand {
       throws InterruptedException {
     boolean namesMoney = money != null || paidBy != null || noPayBack;
     if (units == null && !ifUnused && !evenIfUsed && once == null && !namesMoney) {
-      // The store may have this key with the short body, and would refuse it with another one.
+      // Send the short form of the request. An earlier attempt with the same idempotency key may
+      // have used that form, and the store refuses a repeated key with a different body.
       return sales.cancel(number, meant, quantity, restock, reason, key.value());
     }
     RefundRequest request =

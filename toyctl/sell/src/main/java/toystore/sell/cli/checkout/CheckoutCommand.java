@@ -70,7 +70,7 @@ public final class CheckoutCommand {
             : "\nPaid by " + TextTable.printable(checkout.paidBy()) + ".");
   }
 
-  /** Reads the pairs of a name and a quantity in the arguments of a command. */
+  /** Parses arguments such as {@code Tux 2 Whale 1} into the lines of a basket. */
   static List<Basket.Line> lines(List<String> words, String command) {
     List<Basket.Line> lines = new ArrayList<>();
     for (int i = 0; i < words.size(); i += 2) {
@@ -169,7 +169,7 @@ public final class CheckoutCommand {
     }
   }
 
-  /** A command about one checkout. */
+  /** The base class of the commands that take the id of one checkout. */
   abstract static class WithId extends ToyctlCommand {
     @Parameters(index = "0", paramLabel = "ID", description = "Id of the checkout.")
     String id = "";

@@ -13,9 +13,15 @@ import toystore.protocol.api.Order;
 import toystore.protocol.api.Price;
 import toystore.toyctl.cluster.ErrorText;
 
-/** Reads the rows of {@code order export}. */
+/**
+ * Reads the store's orders page by page, and turns them into the rows of {@code toyctl order
+ * export}.
+ */
 final class ExportedOrders {
-  /** Every order has all columns, because the first page determines the header. */
+  /**
+   * One exported order. Every row has all columns, even empty ones, because the CSV header is
+   * derived from the first page alone.
+   */
   record Row(
       long number,
       String name,
@@ -47,7 +53,8 @@ final class ExportedOrders {
         Page<Order> page = store.sales().ordersWithPayments(Long.toString(after));
         return new Page<>(page.items().stream().map(this::row).toList(), page.next());
       } catch (StoreException e) {
-        // The role read still gets the other columns.
+        // A client with only the role "read" may not see payments. It still gets the other columns,
+        // from the plain list of orders below.
         if (e.status() != 401 && e.status() != 403) {
           throw e;
         }

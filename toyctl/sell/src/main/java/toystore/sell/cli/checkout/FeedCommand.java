@@ -37,7 +37,10 @@ public final class FeedCommand extends ToyctlCommand {
       description = "Wait for further events, also while nodes fail.")
   private boolean follow;
 
-  /** A line of CSV. The types of events have different fields, so their data is one cell. */
+  /**
+   * One event as a line of CSV. Each type of event has different fields, so the single cell {@code
+   * data} contains them all as JSON.
+   */
   record Row(String id, String type, String data, @Nullable String time) {
     static Row of(FeedEvent event) {
       String data = new String(Json.toJson(event.data()), UTF_8);

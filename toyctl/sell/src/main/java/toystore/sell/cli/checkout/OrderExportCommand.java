@@ -64,7 +64,10 @@ public final class OrderExportCommand extends ToyctlCommand {
     return ExitCode.OK;
   }
 
-  /** The store reads the next page while this command prints the present one. */
+  /**
+   * Starts fetching the next page in the background, so that the store reads it while this command
+   * prints the current page. Returns null if there is no next page.
+   */
   private static @Nullable Future<Page<Row>> readAhead(
       ExportedOrders rows, @Nullable String after) {
     if (after == null) {

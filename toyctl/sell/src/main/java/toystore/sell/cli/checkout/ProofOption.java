@@ -31,13 +31,19 @@ public final class ProofOption {
               + " refuses without a terminal.")
   private @Nullable String given;
 
-  /** A write to an order. */
+  /** A request that changes an order, and carries the order's proof if there is one. */
   @FunctionalInterface
   public interface Write<T> {
     T on(Sales sales, @Nullable String proof) throws InterruptedException;
   }
 
-  /** Sends a write. If the store wants a proof, only a person can say that this order is meant. */
+  /**
+   * Sends the request with the proof from the command line, if there is one.
+   *
+   * <p>The store demands a proof if the order number may earlier have belonged to an order that was
+   * lost in a restore. Only a person can tell which order is meant. So this method then shows the
+   * current order, asks the user to confirm it, and repeats the request with that order's proof.
+   */
   public <T> T send(CommandContext context, long order, KeyOption key, Write<T> write)
       throws IOException, InterruptedException {
     try {

@@ -1,4 +1,6 @@
-/** The commands for checkouts, for the money of orders, and for the feed. */
+/**
+ * The commands for checkouts, for cancelling, exchanging and exporting orders, and for the feed.
+ */
 @NullMarked
 package toystore.sell.cli.checkout;
 

@@ -75,7 +75,8 @@ final class DrawCommand extends ToyctlCommand {
       output.data(report, () -> DrawText.of(report));
     }
     if ((listsLots || listsPlaces) && !output.isForPeople()) {
-      // The rows have no room for the reason of the exit code.
+      // Machine-readable rows do not include the findings that explain the exit code, so print the
+      // findings as warnings.
       report.findings().forEach(finding -> output.warn(TextTable.printable(finding)));
     }
     if (listsPlaces || (!listsLots && !report.findings().isEmpty())) {
@@ -102,7 +103,8 @@ final class DrawCommand extends ToyctlCommand {
     List<FeedEvent> newer = List.of();
     List<FeedEvent> page = sales.feed(null).poll(FeedEvent.MAX_PAGE);
     while (!page.isEmpty()) {
-      // During a sale the feed never ends, so the check stops where it ended at the start.
+      // During a sale the feed keeps growing. So stop at the first event that was added after this
+      // check began.
       newer = newer.isEmpty() ? sales.feed(end).poll(1) : newer;
       for (FeedEvent event : page) {
         if (!newer.isEmpty() && event.id().equals(newer.getFirst().id())) {
@@ -115,7 +117,10 @@ final class DrawCommand extends ToyctlCommand {
     return check;
   }
 
-  /** Also null for a retired pool, whose draws can still be checked. */
+  /**
+   * Returns the pool's opening time, or null if it has none. Also returns null for a retired pool
+   * instead of failing, because its draws can still be checked.
+   */
   private @Nullable String opensAt(Sales sales) throws InterruptedException {
     Pool pool = PoolReader.readUnlessRetired(sales, name);
     return pool == null ? null : pool.opensAt();
@@ -133,7 +138,11 @@ final class DrawCommand extends ToyctlCommand {
     }
   }
 
-  /** The pools of each product. Only the catalog knows those of retired products. */
+  /**
+   * Returns the pools that each product uses, by product name. It asks the catalog, because front
+   * ends do not list retired products. If no catalog replica answers, retired products are left
+   * out.
+   */
   private Map<String, List<PoolUse>> uses(ToyStore store) throws InterruptedException {
     Map<String, List<PoolUse>> uses = new HashMap<>();
     StoreConfig config = context.settings().load(OWN_PORTS);

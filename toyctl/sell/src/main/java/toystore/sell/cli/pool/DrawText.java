@@ -7,7 +7,10 @@ import toystore.sell.draw.DrawCheck;
 import toystore.toyctl.cli.context.Plural;
 import toystore.toyctl.cluster.TextTable;
 
-/** What {@code toyctl pool draw} says to people. It claims no more than the check has shown. */
+/**
+ * Formats the result of {@code toyctl pool draw} as text for people. The text claims only what the
+ * check has verified, and lists what was not checked.
+ */
 final class DrawText {
   private static final String LIMITS =
       """

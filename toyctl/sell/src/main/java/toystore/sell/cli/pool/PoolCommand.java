@@ -122,7 +122,7 @@ public final class PoolCommand {
     }
   }
 
-  /** A command with the options of {@code pool add} and {@code pool set}. */
+  /** The base class of {@code pool add} and {@code pool set}, with the options that both have. */
   abstract static class WithRules extends ChangeCommand {
     @Option(
         names = "--limit",

@@ -51,7 +51,7 @@ import toystore.toyctl.cluster.StoreErrors.Topic;
 import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.ToyctlException;
 
-/** The commands that change products, and the record of all changes. */
+/** The commands that change products, and the command that shows their change history. */
 public final class ProductChangeCommands {
   private static final String ADD = "add";
   private static final String PRICE = "price";
@@ -59,9 +59,12 @@ public final class ProductChangeCommands {
 
   private ProductChangeCommands() {}
 
-  /** A command that makes one change. */
+  /** The base class of the commands that make one change to a product or pool. */
   public abstract static class ChangeCommand extends ToyctlCommand {
-    /** What the name must mean. The API has the same actions for products and pools. */
+    /**
+     * The kind of thing that the argument NAME must refer to. The API has the same actions for
+     * products and pools, so the action alone does not determine it.
+     */
     public enum Subject {
       PRODUCT,
       POOL,
@@ -73,20 +76,29 @@ public final class ProductChangeCommands {
     @Parameters(index = "0", paramLabel = "NAME", description = "Name of the product or pool.")
     private String name = "";
 
-    /** The change of this name, without its {@link #setup}. */
+    /**
+     * Returns the change for the product or pool with this name. The caller adds the fields of
+     * {@link #setup} to it.
+     */
     protected abstract ProductChange change(String name);
 
-    /** The pools, sale times and queue that the change sets. */
+    /**
+     * Returns the part of the sale setup that this command changes: pools, sale times, queue and
+     * description.
+     */
     protected SetupChange setup() {
       return SetupChange.NONE;
     }
 
-    /** Whether the output says if the product refills itself. */
+    /**
+     * Returns whether this command can set a product's restock rule and limit. If so, its output
+     * describes the resulting rules, such as whether the product refills itself.
+     */
     protected boolean setsRules() {
       return false;
     }
 
-    /** What may surprise the user about the changed product. */
+    /** Returns warnings about effects of the change that the user may not expect. */
     protected List<String> warnings(ChangedProduct product) throws InterruptedException {
       return List.of();
     }
@@ -124,7 +136,10 @@ public final class ProductChangeCommands {
       return ExitCode.OK;
     }
 
-    /** Adds the close that the store has chosen for a new or moved evening. */
+    /**
+     * Returns the setup to show to the user. If the change sets an evening's start time but no
+     * closing time, the store chooses the closing time, and this method adds it to the setup.
+     */
     private SetupChange withClose(StoreCalls store, SetupChange setup) throws InterruptedException {
       Pool evening =
           setup.closesAtMs() == null && setup.described().startsAtMs() != null
@@ -140,7 +155,11 @@ public final class ProductChangeCommands {
           && startsAtMs != SetupWords.ms(pool.startsAt());
     }
 
-    /** An admission belongs to a pool, and so stays when its evening moves. */
+    /**
+     * Warns if tickets were already admitted to an evening whose start time has just been changed.
+     * An admission belongs to the pool and not to its time, so those tickets would be refused at
+     * the new time.
+     */
     private void warnOfAdmitted(StoreCalls store, String evening) throws InterruptedException {
       AdmissionCount count =
           store.ifKnown(context.timeout(), shop -> shop.sales().tickets().admitted(evening));
@@ -152,7 +171,10 @@ public final class ProductChangeCommands {
       }
     }
 
-    /** The change is made, so a store that does not answer only costs the warnings. */
+    /**
+     * Returns warnings about products that nobody can buy after the change. If the store does not
+     * answer, it returns no warnings instead of failing, because the change has already been made.
+     */
     private List<String> unbuyable(StoreCalls store, ChangedProduct changed, String action)
         throws InterruptedException {
       boolean isPool = subject != Subject.PRODUCT;
@@ -175,7 +197,7 @@ public final class ProductChangeCommands {
       return requireNonNullElse(warnings, List.of());
     }
 
-    /** Reads a price, and refuses it as the store would. */
+    /** Parses a price. An invalid price fails with the same error that the store would give. */
     protected Price price(String option, String text) {
       try {
         return Price.of(amount(option, text));
@@ -189,7 +211,7 @@ public final class ProductChangeCommands {
       }
     }
 
-    /** What may surprise a user who has added a product or pool. */
+    /** Returns a warning if the name of a new product or pool contains an invisible character. */
     public static List<String> warningsOfAdd(ChangedProduct added) {
       return NameAppearance.hasStrayCharacter(added.name())
           ? List.of(ImportedNames.STRAY + ": '" + NameAppearance.spelled(added.name()) + "'")
@@ -284,7 +306,10 @@ public final class ProductChangeCommands {
       return ProductChange.restock(name, quantity);
     }
 
-    /** Names the pools that keep all new units from being sold. */
+    /**
+     * Returns a warning for each pool that has so few free units that the restock makes no
+     * additional unit of the product available.
+     */
     @Override
     protected List<String> warnings(ChangedProduct product) throws InterruptedException {
       Long own = product.ownQuantity();
@@ -333,7 +358,10 @@ public final class ProductChangeCommands {
   /** {@code toyctl product history} */
   @Command(name = "history", description = "Shows who changed which product, oldest change first.")
   public static final class HistoryCommand extends ToyctlCommand {
-    /** Automatic restocks can make the history larger than memory, so it is printed in parts. */
+    /**
+     * The number of changes that are printed at once. Automatic restocks can make the change
+     * history too large for memory, so it is printed in parts.
+     */
     private static final int PART = 2_000;
 
     /** The most changes that one request reads. */
@@ -343,7 +371,10 @@ public final class ProductChangeCommands {
     private final Set<String> columns = new LinkedHashSet<>();
     private boolean first = true;
 
-    /** The changes after this number are not printed, because they may need further columns. */
+    /**
+     * The number of the last change to print. For CSV, it is the last selected change that the
+     * first pass saw, because later changes may have fields that the header lacks.
+     */
     private long end = Long.MAX_VALUE;
 
     @Parameters(
@@ -356,7 +387,8 @@ public final class ProductChangeCommands {
     public Integer call() throws InterruptedException {
       StoreCalls store = context.clients().store();
       if (output.isCsv()) {
-        // The header names the fields of all rows, so the history is read twice.
+        // The CSV header must list the fields of all rows. So a first pass over the change history
+        // collects the columns, and a second pass prints the rows.
         end = -1;
         read(store, this::addColumns);
       }
@@ -369,7 +401,7 @@ public final class ProductChangeCommands {
       return ExitCode.OK;
     }
 
-    /** Passes on each change, oldest first, for as long as the receiver returns true. */
+    /** Passes each change to {@code each}, oldest first, until it returns false. */
     private void read(StoreCalls store, Predicate<JsonNode> each) throws InterruptedException {
       long last = -1;
       JsonNode page;
@@ -403,7 +435,10 @@ public final class ProductChangeCommands {
       return true;
     }
 
-    /** Returns whether further changes are wanted. */
+    /**
+     * Buffers a selected change for printing, and prints the buffer when it is full. Returns false
+     * if the caller should stop reading changes.
+     */
     private boolean add(JsonNode change) {
       if (change.path("number").asLong() > end) {
         return false;
@@ -416,7 +451,10 @@ public final class ProductChangeCommands {
       return read;
     }
 
-    /** Returns whether somebody still reads the output. */
+    /**
+     * Prints the buffered changes. Returns false if the reader of the output has gone, as with a
+     * closed pipe.
+     */
     private boolean print(boolean last) {
       List<JsonNode> changes = List.copyOf(unprinted);
       unprinted.clear();

@@ -55,12 +55,19 @@ import toystore.toyctl.cluster.TextTable;
       ProductChangeCommands.HistoryCommand.class
     })
 public final class ProductCommand {
-  /** A store whose catalog is down can still answer from its cache, but has no full view. */
+  /**
+   * How long {@code product get} waits for a product's optional details (the API's full view). The
+   * wait is short, because a store whose catalog is down can still serve name, price and quantity
+   * from its cache, but not the details.
+   */
   private static final Duration FULL_VIEW_WAIT = Duration.ofSeconds(3);
 
   private static final String FULL = "Show all fields, as -o wide does, in any format.";
 
-  /** The table for people. It has further columns if pools or times decide what can be bought. */
+  /**
+   * Renders the products as a text table. It adds the columns STATE and USES if any product in
+   * {@code full} has a sale setup, because pools or sale times may then decide what can be bought.
+   */
   private static String table(List<ShortProduct> products, @Nullable List<Product> full) {
     if (full != null && full.stream().anyMatch(SetupWords::hasSetup)) {
       TextTable table = new TextTable("NAME", "PRICE", "QUANTITY", "STATE", "USES");
@@ -153,7 +160,8 @@ public final class ProductCommand {
     }
 
     private int list() throws InterruptedException {
-      // Only the full view has the products that are not listed.
+      // Always read the API's full view, even for the short table. Only the full view includes the
+      // products that are marked as not listed.
       List<Product> all = withStore("products", null, ToyStore::products);
       if (full || output.isWide()) {
         output.rows(Product.class, all, () -> wide(all, context.clients().shownZone()));

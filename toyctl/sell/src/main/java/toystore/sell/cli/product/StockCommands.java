@@ -22,7 +22,10 @@ import toystore.sell.cli.setup.TimeOptions;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
-/** The commands for finite stock: the rules of a product, and corrections. */
+/**
+ * The commands that set a product's rules ({@code set}) and correct its stock ({@code adjust} and
+ * {@code count}).
+ */
 public final class StockCommands {
   private StockCommands() {}
 
@@ -78,7 +81,10 @@ public final class StockCommands {
       return SetupWords.withRules(change, restock, limit, allowOversell);
     }
 
-    /** Says what the rules of a product are now, and why it does not refill if that was asked. */
+    /**
+     * Describes the current rules of a product in sentences. If the user has asked for automatic
+     * refills but the product does not get them, the text gives the reason.
+     */
     static String inWords(Product product, boolean askedForRefills) {
       return (product.restock() == RestockPolicy.AUTO
               ? "It refills itself when it is sold out; --restock never ends that."

@@ -8,9 +8,12 @@ import toystore.productfile.ProductWarnings;
 import toystore.toyctl.cli.context.Plural;
 
 /**
- * Warns of the changes of pools after which others can buy the places of guests. The catalog
- * accepts these changes, because a seller resizes an evening and its public share one after the
- * other, and adds a share before the products can use it.
+ * Warns if, after a change of pools, the public can buy seats that are meant for guests.
+ *
+ * <p>An evening holds seats back for guests through its <em>public share</em>: a smaller pool that
+ * limits the seats that the public can buy. The catalog does not refuse changes that break this
+ * arrangement, because they occur as intermediate steps. A seller resizes an evening and its public
+ * share one after the other, and must add a share before the products can use it.
  */
 final class GuestPlaces {
   private GuestPlaces() {}
@@ -31,7 +34,8 @@ final class GuestPlaces {
         }
         long guests = risks.guestTickets(evening);
         long heldBack = Math.max(0, evening.stocked() - share.stocked());
-        // Tickets for the whole hall promise the guests no number of places.
+        // If there are guest tickets for every seat of the evening, they do not stand for a fixed
+        // number of seats to hold back, so there is no warning.
         boolean isShort = heldBack < guests && guests < evening.stocked();
         if (isShort && (names.contains(share.name()) || names.contains(evening.name()))) {
           warnings.add(

@@ -19,27 +19,43 @@ import toystore.sell.cli.productfile.ImportPlan.Quantities;
 import toystore.toyctl.cli.context.Plural;
 
 /**
- * What an import does to a sale, in the seller's terms, and which of it needs the seller's consent.
+ * Works out how an import would affect the sale. It describes the consequences in words for the
+ * seller, and collects the risky effects that need the seller's consent.
+ *
+ * <p>An <em>event</em> here is a sale with pools or sale times, as opposed to plain goods on a
+ * shelf.
  */
 final class ImportEffects {
   private static final String EXPIRE = ", and its waiting checkouts expire";
 
-  /** What an import does only with a further option. */
+  /** A risky effect. The import refuses the file unless an additional option accepts the effect. */
   enum Risk {
     REOPENS,
-    /** The store would keep more units than the file has. */
+    /** The file's quantity is lower than the store's stock, but the store would keep its stock. */
     KEEPS_MORE,
-    /** An event would keep more places in all than the file has. */
+    /**
+     * The file's quantity is lower than an event's total of free, reserved and sold units, but the
+     * store would keep that total.
+     */
     KEEPS_TOTAL,
     /** A product would get new units whenever it is sold out. */
     REFILLS,
-    /** The file's quantity would come on top of the sold units. */
+    /**
+     * The file's quantity would become the unsold stock of an event, in addition to the units that
+     * are already sold.
+     */
     SELLS_AGAIN,
-    /** The set-up has one of the {@link SetupRisks}. */
+    /**
+     * The resulting sale setup has one of the {@link SetupRisks}, so the store could oversell or
+     * admit a ticket twice.
+     */
     PASSES_POOL
   }
 
-  /** A risk of one row, with a message that says what helps. */
+  /**
+   * A risk of the row in one line of the file, with a message that tells the seller how to avoid or
+   * accept the risk.
+   */
   record Objection(int line, Risk risk, String text) {}
 
   private final Map<String, StoredProduct> before;
@@ -70,9 +86,11 @@ final class ImportEffects {
   }
 
   /**
-   * Compares one row's product or pool before and after the import.
+   * Compares one row's product or pool before and after the import, and records the consequences
+   * and objections.
    *
-   * @param isEvent if not, the quantity is a shop's count of its shelves, and needs no consent
+   * @param isEvent whether the row belongs to an event. If not, its quantity is a shop's count of
+   *     the goods on its shelves, and setting the stock to that count needs no consent
    */
   void add(Item row, int line, boolean isEvent) {
     StoredProduct will = Objects.requireNonNull(after.get(row.name()));
@@ -94,7 +112,8 @@ final class ImportEffects {
         && mode.quantities() == Quantities.UNSOLD
         && will.isFinite(mode.storeRefills())
         && will.sold() > 0) {
-      // A new size of a hall can happen to equal its free places.
+      // The total stays the same, because the file's quantity equals the unsold seats. The seller
+      // may have meant it as the hall's new size, so report that the total is kept.
       say(row, "keeps " + inAll(will) + ", " + will.sold() + " of them sold");
     }
     if (isEvent) {
@@ -105,7 +124,8 @@ final class ImportEffects {
     if (mode.quantities() == Quantities.KEPT && !was.retired()) {
       compareKeptStock(row, line, will, isEvent);
     }
-    // The rule is stored also while the settings let nothing refill.
+    // Compare the products' rules as if refills were enabled. The rule "auto" is stored even while
+    // the store's settings disable all refills.
     if (was.isFinite(true) && !will.isFinite(true)) {
       say(row, "refills itself whenever it is sold out");
       object(
@@ -122,7 +142,11 @@ final class ImportEffects {
     }
   }
 
-  /** In another shop's export, a row without a rule means that the sale goes on at 0. */
+  /**
+   * Returns whether the store would refill a product at once, although its row has the quantity 0
+   * and does not ask for refills. This is never true for another shop's export, in which a row
+   * without a restock rule means that the sale continues when the stock is 0.
+   */
   private boolean refillsUnasked(Item row, StoredProduct was, StoredProduct will) {
     return row.quantity() == 0
         && row.restock() == null
@@ -133,8 +157,11 @@ final class ImportEffects {
   }
 
   /**
-   * The author of an event counts all places, so the file allows less even if it has more than the
-   * free ones. An export of this store has exactly the free units, and that is no edit.
+   * Records an objection if the file's quantity is lower than the stock that the store would keep.
+   *
+   * <p>The author of an event's file counts all seats, including the sold ones. So the quantity is
+   * compared with the total, and can be too low even if it exceeds the free seats. An unedited
+   * export of this store contains exactly the free units, and causes no objection.
    */
   private void compareKeptStock(Item row, int line, StoredProduct will, boolean isEvent) {
     ShopRow shopRow = file.shopRows().get(line);
@@ -242,12 +269,15 @@ final class ImportEffects {
   }
 
   /**
-   * Applies the catalog's rules to the whole store, so that no import stops in the middle.
+   * Checks the sale setup that the import would produce against the catalog's rules, for the whole
+   * store. This keeps the catalog from refusing a request when the import is half done. A risk that
+   * the seller may accept becomes an objection.
    *
-   * @throws toystore.settings.ConfigException for a set-up that the catalog never accepts
+   * @throws toystore.settings.ConfigException for a setup that the catalog never accepts
    */
   void judgeSetup(String fileName, List<String> changed) {
-    // The option --reopen has already accepted the old tickets of a retired pool.
+    // Leave out the retired pools that the import reopens, so that they are checked like new pools.
+    // With --reopen, the seller has already accepted that their old tickets become valid again.
     List<StoredProduct> earlier =
         before.values().stream()
             .filter(row ->

@@ -35,9 +35,15 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
 
-/** Decides which changes make the products of a store as a file describes them. */
+/**
+ * Computes the changes that make a store's products and pools match a product file, and divides
+ * them into requests.
+ */
 final class ImportPlan {
-  /** The most changes in one request, unless they are tied. The limit of a body can allow fewer. */
+  /**
+   * The maximum number of changes in one request. Changes that must be sent together (see {@link
+   * TiedRows}) may exceed it. The size limit of a request body can allow fewer changes.
+   */
   private static final int PART = 200;
 
   static final int MOST_NAMED = 20;
@@ -45,11 +51,12 @@ final class ImportPlan {
   private static final int ENVELOPE_BYTES = 500;
 
   /**
-   * What decides the changes, apart from the file and the products.
+   * The options and settings that affect the plan.
    *
    * @param storeRefills whether the store restocks sold-out products at all
-   * @param reopens whether the rows of retired products and pools count
-   * @param mayOversell whether the user accepts a set-up that can oversell
+   * @param reopens whether a row for a retired product or pool puts it on sale again; otherwise the
+   *     row is skipped
+   * @param mayOversell whether the user accepts a sale setup that can oversell
    */
   record Mode(
       Quantities quantities,
@@ -58,15 +65,18 @@ final class ImportPlan {
       boolean mayOversell,
       ZoneId zone) {}
 
-  /** What the quantities of the file mean for the products that are on sale. */
+  /** How the import treats the file's quantities for products that are already on sale. */
   enum Quantities {
-    /** Nothing, so a file that has less than the store is refused. */
+    /**
+     * The store keeps its stock, and the import refuses a file that has fewer units than the store.
+     * This is the default.
+     */
     KEPT(""),
-    /** Nothing, and the user knows it. */
+    /** The store keeps its stock, and the user has explicitly asked to ignore the quantities. */
     IGNORED(" --keep-quantities"),
-    /** The free, the reserved and the sold units. */
+    /** A quantity sets the sum of the free, the reserved and the sold units. */
     TOTAL(" --set-totals"),
-    /** The free and the reserved units. */
+    /** A quantity sets the sum of the free and the reserved units. */
     UNSOLD(" --set-quantities");
 
     final String option;
@@ -81,7 +91,7 @@ final class ImportPlan {
   }
 
   /**
-   * One difference between the store and the file, for people.
+   * One difference between the store and the file, as a dry run shows it.
    *
    * @param from the value in the store, or null for a new product
    */
@@ -113,15 +123,18 @@ final class ImportPlan {
   private final ProductWarnings warnings = new ProductWarnings(MOST_NAMED);
   private final List<Difference> differences = new ArrayList<>();
 
-  /** The changes of each changed row. Pools come first. */
+  /** The changes for each row that differs from the store, by name. Pools come first. */
   private final Map<String, List<ProductChange>> changes = new LinkedHashMap<>();
 
-  /** The pools that can get their queue only after products have left other queues. */
+  /**
+   * The pools whose queue is switched on only at the end of the import. Their products must first
+   * leave other queues, because no product may use two queues.
+   */
   private final Set<String> lateQueues = new HashSet<>();
 
   private final Map<String, StoredProduct> before;
 
-  /** The store as the import will leave it. */
+  /** The products and pools as they will be after the import, by name. */
   private final Map<String, StoredProduct> after;
 
   private final ImportedQuantities quantities;
@@ -132,10 +145,10 @@ final class ImportPlan {
   private int unchangedPools;
 
   /**
-   * Compares a file with a store.
+   * Compares a file with a store, and computes the changes.
    *
-   * @throws ConfigException for what the catalog would refuse only in the middle of the import, and
-   *     for an opening that the import cannot obey
+   * @throws ConfigException if the catalog would refuse a change when the import is half done, or
+   *     if the file gives a future opening time to a sale that has already opened
    */
   ImportPlan(String file, ProductCsv.Content content, Map<String, StoredProduct> store, Mode mode) {
     this.mode = mode;
@@ -188,7 +201,8 @@ final class ImportPlan {
         warnings.add("restock auto has no effect while catalog.restock-to is 0", item.name());
       }
     }
-    // A deleted row retires nothing, and an edited name renames nothing.
+    // Warn of stored products that the file lacks. Deleting a row does not retire its product, and
+    // editing a name does not rename it.
     unlisted.values().stream()
         .filter(known -> !known.retired() && !known.product().pool())
         .forEach(
@@ -218,8 +232,9 @@ final class ImportPlan {
   }
 
   /**
-   * A queue is switched off before another one is switched on. New shares follow their evenings,
-   * and products come last.
+   * Returns the sort key that determines when a row's changes are sent. Pools without a queue come
+   * first and pools with a queue second, so that one queue is switched off before another is
+   * switched on. Pools that become shares come third, after their evenings. Products come last.
    */
   private static int phase(Item row, @Nullable Item now) {
     return !row.pool()
@@ -228,8 +243,11 @@ final class ImportPlan {
   }
 
   /**
-   * Whether a pool can have a queue while the import changes other pools. A pool whose description
-   * changes may be a new share or one of the {@link TiedRows}, and so lose its queue late.
+   * Returns whether a pool may have a queue at the time when the import changes other pools.
+   *
+   * <p>This is true if the pool has a queue after the import. It is also true if the pool loses its
+   * queue and its description changes too. Such a pool may become a share or be one of the {@link
+   * TiedRows}, and its change is then sent after those of the other pools.
    */
   private static boolean mayHaveQueue(@Nullable Item now, @Nullable Item row) {
     return hasQueue(now, row)
@@ -240,7 +258,11 @@ final class ImportPlan {
     return Boolean.TRUE.equals(ItemSetup.after(rows).queue());
   }
 
-  /** No product may use two queues, not even in the middle of the import. */
+  /**
+   * Finds the pools whose new queue must be switched on at the end of the import, because a product
+   * would otherwise use two queues for a while. The catalog never allows that, not even between two
+   * requests of an import.
+   */
   private void findLateQueues(List<Item> rows, Map<String, Item> stored, Set<String> retired) {
     Map<String, Item> listed = rows.stream().collect(Collectors.toMap(Item::name, row -> row));
     for (Item product : stored.values()) {
@@ -255,15 +277,24 @@ final class ImportPlan {
     }
   }
 
-  /** What a row changes of the stored setup. Nothing else is sent, so no sale opens anew. */
+  /**
+   * Returns only those fields of the sale setup in which the row differs from the stored item
+   * {@code now}. Unchanged fields are not sent, so that a repeated opening time does not make a
+   * sale open anew.
+   */
   private static SetupChange newSetup(Item item, @Nullable Item now) {
     return ItemSetup.changed(ItemSetup.after(now), ItemSetup.after(now, item));
   }
 
   /**
-   * The file of an event still has the planned opening after a person has opened the sale early.
-   * Only the seller knows which of the two counts. A closed sale takes the new opening, because a
-   * new close alone would open it at once.
+   * Refuses each row that gives a future opening time to a sale that has already opened. If the
+   * sale has no stored opening time, the row only causes a warning.
+   *
+   * <p>The conflict arises when somebody opens a sale early, while the event's file still has the
+   * planned opening. Only the seller knows which of the two times should apply.
+   *
+   * <p>A closed sale does get the new opening time, because a new closing time alone would open it
+   * at once.
    */
   private void checkOpenings(String file, List<Item> rows, Map<String, Integer> lines) {
     BadRows bad = new BadRows(file);
@@ -317,7 +348,8 @@ final class ImportPlan {
         item.pool()
             ? ProductChange.addPool(item.name(), first)
             : ProductChange.add(item.name(), item.price(), first);
-    // With --reopen, the seller means the same pool, with its old tickets.
+    // Adding a retired pool again needs consent, because its old tickets become valid again. With
+    // --reopen, the seller has said that the same pool is meant, with those tickets.
     needed.add(
         withRules(item, setup, retired != null && item.pool() ? added.allowingOversell() : added));
     changeStock(item, wanted - first, needed);
@@ -344,7 +376,8 @@ final class ImportPlan {
     if (wanted != now.quantity()) {
       differ(item, Kind.QUANTITY, Unlimited.shown(now.quantity()), Unlimited.shown(wanted));
       if (Unlimited.is(wanted) || Unlimited.is(now.quantity())) {
-        // The count comes first, because the other changes raise the version.
+        // The count must be the first change, because it requires the version that was read, and
+        // every other change raises that version.
         needed.addFirst(ProductChange.count(item.name(), wanted, known.version()));
       } else {
         changeStock(item, ImportedQuantities.missing(known, wanted), needed);
@@ -391,7 +424,11 @@ final class ImportPlan {
     }
   }
 
-  /** A difference, unlike a count, does not bring back units that are sold during the import. */
+  /**
+   * Appends changes that add this number of units to the stock, or remove units if the number is
+   * negative. They are relative changes, because an absolute count would bring back the units that
+   * are sold during the import.
+   */
   private static void changeStock(Item item, long units, List<ProductChange> needed) {
     for (long left = units; left != 0; ) {
       long step = Math.clamp(left, -ProductCsv.MAX_QUANTITY, ProductCsv.MAX_QUANTITY);
@@ -418,7 +455,10 @@ final class ImportPlan {
     return Unlimited.shown(onHand) + (item.pool() ? " units" : " at " + item.price());
   }
 
-  /** The item's values of those rules that the row of the file names. */
+  /**
+   * Describes the rules of {@code item} for a {@link Difference}. The text has the fields of {@code
+   * setup}, and the restock rule and the limit if the file's {@code row} specifies them.
+   */
   private String rules(Item row, Item item, SetupChange setup) {
     return ((row.restock() == null || item.restock() == null ? "" : ", restock " + item.restock())
             + (row.limit() == null || item.limit() == null ? "" : ", limit " + item.limit())
@@ -432,7 +472,10 @@ final class ImportPlan {
     return differences;
   }
 
-  /** Where the store will differ from what a person may expect of the file. */
+  /**
+   * Returns warnings about the ways in which the result may differ from what the file's author
+   * expects.
+   */
   List<String> warnings() {
     return Stream.concat(warnings.lines().stream(), unbuyable.stream()).toList();
   }
@@ -458,9 +501,10 @@ final class ImportPlan {
   }
 
   /**
-   * The changes of each request. The store makes all changes of a product or none.
+   * Divides the changes into requests. All changes of one row go into the same request, so the
+   * store makes either all of them or none.
    *
-   * @throws ToyctlException if some {@link TiedRows} do not fit into one request
+   * @throws ToyctlException if a set of {@link TiedRows} does not fit into one request
    */
   List<List<ProductChange>> requests(int maxBodyBytes) {
     List<List<ProductChange>> parts = new ArrayList<>();

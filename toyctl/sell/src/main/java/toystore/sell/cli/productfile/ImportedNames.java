@@ -19,7 +19,10 @@ import toystore.productfile.ProductWarnings;
 import toystore.protocol.api.PoolUse;
 import toystore.settings.ConfigException;
 
-/** Decides which product each name of a file means, so that no new one looks like another. */
+/**
+ * Matches the names in a product file with the store's products. This keeps an import from adding a
+ * product whose name looks like that of another product.
+ */
 public final class ImportedNames {
   public static final String STRAY =
       "a new name has a character that nobody sees, and every request must contain it";
@@ -27,10 +30,11 @@ public final class ImportedNames {
   private ImportedNames() {}
 
   /**
-   * Returns the file with the store's spelling of the names that it has.
+   * Returns the file's content, in which each name that matches a stored product is spelled as in
+   * the store.
    *
-   * @param stored the names of all products of the store, the retired ones included
-   * @throws ConfigException with the rows whose names are in doubt
+   * @param stored the names of all products of the store, including the retired ones
+   * @throws ConfigException if names are ambiguous; the message lists their rows
    */
   static ProductCsv.Content resolve(
       String file, ProductCsv.Content content, Set<String> stored, ProductWarnings warnings) {

@@ -20,17 +20,29 @@ import toystore.protocol.api.RestockPolicy;
 import toystore.sell.cli.productfile.ImportPlan.Mode;
 import toystore.sell.cli.productfile.ImportPlan.Quantities;
 
-/** Decides which stock the quantity of a row means. */
+/**
+ * Turns the quantities in a product file into the stock that the import should set, and warns of
+ * quantities that the import ignores.
+ *
+ * <p>An <em>event</em> here is a sale with pools or sale times, as opposed to plain goods on a
+ * shelf.
+ */
 final class ImportedQuantities {
   private final Mode mode;
   private final boolean isEventFile;
   private final boolean isEventExport;
   private final ProductWarnings warnings;
 
-  /** The meanings that the ignored quantities may have. */
+  /**
+   * The modes to suggest to the user, because they would apply the quantities that this import
+   * ignores.
+   */
   private final Set<Quantities> offered = EnumSet.noneOf(Quantities.class);
 
-  /** The products of the store for which the file has no real quantity. */
+  /**
+   * The names of the stored products whose quantity in the file is only a placeholder, because the
+   * exporting shop does not track their stock.
+   */
   private final Set<String> uncounted = new HashSet<>();
 
   private boolean couldOversell;
@@ -43,14 +55,19 @@ final class ImportedQuantities {
     this.warnings = warnings;
   }
 
-  /** Whether a row belongs to an event, whose author thinks of all places and not of those left. */
+  /**
+   * Returns whether a row belongs to an event, judging by the file's columns or by the stored
+   * product. The author of an event's file usually gives the total number of seats, and not the
+   * number that is left.
+   */
   boolean isEvent(@Nullable StoredProduct known) {
     return isEventFile || (known != null && known.hasPlaces());
   }
 
   /**
-   * Adds a row without units for each product on sale that the exporting shop does not publish,
-   * such as a draft. A published namesake in the file has the first claim to a name.
+   * Returns the file's content with a row of quantity 0 for each product that is on sale in this
+   * store but unpublished in the exporting shop, such as a draft. If the file also has a published
+   * product with the same name, that product's row is used instead.
    */
   ProductCsv.Content withWithheld(ProductCsv.Content file, Map<String, StoredProduct> store) {
     if (file.shopRows().values().stream().noneMatch(ShopRow::isWithheld)) {
@@ -80,7 +97,9 @@ final class ImportedQuantities {
   }
 
   /**
-   * What another shop sells without limit may have been counted here, so the store's stock stays.
+   * Returns the row with its placeholder values replaced by the stored ones. Another shop's export
+   * yields placeholders for a product that the shop sells without limit. This store may have a real
+   * count of that product, so it keeps its stock.
    */
   Item withoutInvented(Item row, ProductCsv.Content file, @Nullable StoredProduct known) {
     ShopRow shopRow = file.shopRows().get(file.lines().get(row.name()));
@@ -101,7 +120,10 @@ final class ImportedQuantities {
         row.name(), row.price(), now.quantity(), restock, row.limit(), row.pool(), row.setup());
   }
 
-  /** The sold units of a product whose total counts, or else 0. */
+  /**
+   * Returns the sold units of a stored product. Returns 0 if the product is new, or if it will
+   * refill itself after the import and therefore has no meaningful total.
+   */
   private long finiteSold(Item row, @Nullable StoredProduct known) {
     return known != null
             && known
@@ -112,9 +134,13 @@ final class ImportedQuantities {
   }
 
   /**
-   * Whether keeping the stock ignores an edit, of which this method warns unless the user has asked
-   * for it. An export has the free units, with or without the reserved ones, and the file of an
-   * event has all. Neither is an edit.
+   * Returns whether the user seems to have edited a quantity that the import ignores, because it
+   * keeps the store's stock. If so, it also adds a warning, unless the user has given {@code
+   * --keep-quantities}.
+   *
+   * <p>A quantity counts as unedited if it equals the free units, with or without the reserved
+   * ones, as in an export. For an event, it also counts as unedited if it equals the total
+   * including the sold units.
    */
   boolean ignores(Item item, StoredProduct known) {
     long onHand = known.product().quantity();
@@ -150,7 +176,11 @@ final class ImportedQuantities {
     return true;
   }
 
-  /** Reserved and held units may come back, so the quantity of the file includes them. */
+  /**
+   * Returns the number of free units that a product should have after the import. This is the
+   * file's quantity less the reserved and held units, because those may become free again. With
+   * {@code --set-totals}, the sold units are subtracted too.
+   */
   long wantedOnHand(Item item, @Nullable StoredProduct known) {
     if (uncounted.contains(item.name()) || Unlimited.is(item.quantity())) {
       return item.quantity();
@@ -193,13 +223,19 @@ final class ImportedQuantities {
     return wanted;
   }
 
-  /** The units to add, or to remove if the number is negative. */
+  /**
+   * Returns the number of units to add so that the product has {@code wanted} free units. A
+   * negative result means that units must be removed.
+   */
   static long missing(StoredProduct known, long wanted) {
     long units = wanted - known.product().quantity();
     return units > 0 ? units + known.shortfall() : units;
   }
 
-  /** The modes that would set the ignored quantities, except one that would oversell an event. */
+  /**
+   * Returns the modes that would apply the ignored quantities, as suggestions for the user. It
+   * leaves out {@code --set-quantities} if that option could oversell an event.
+   */
   List<Quantities> offered() {
     return offered.stream().filter(way -> way != Quantities.UNSOLD || !couldOversell).toList();
   }

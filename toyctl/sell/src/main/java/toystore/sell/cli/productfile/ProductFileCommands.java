@@ -109,7 +109,8 @@ public final class ProductFileCommands {
     private boolean allowOversell;
 
     /**
-     * The JSON output. Only a dry run lists the changes, and only a file with pools counts them.
+     * The JSON output. {@code changes} is present only in a dry run. {@code poolsAdded} and {@code
+     * poolsUnchanged} are present only if the file has pools.
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record Imported(
@@ -153,7 +154,8 @@ public final class ProductFileCommands {
       ImportPlan plan = plan(content, config);
       requireConsent(plan.effects().objections());
       List<List<ProductChange>> requests = plan.requests(config.http().maxBodyBytes());
-      // An import that stops in the middle needs its warnings too.
+      // Print the warnings before sending, so that the user sees them even if the import fails
+      // halfway.
       plan.warnings().forEach(output::warn);
       plan.offered().forEach(way -> output.hint(again(way) + " --dry-run"));
       plan.effects().consequences().forEach(output::progress);
@@ -171,7 +173,10 @@ public final class ProductFileCommands {
       return keepQuantities ? Quantities.IGNORED : Quantities.KEPT;
     }
 
-    /** A dry run goes on, so that the user can see what the further options would do. */
+    /**
+     * Fails if the import has a risk that no option has accepted. A dry run only warns and
+     * continues, so that the user can see what the import would do with those options.
+     */
     private void requireConsent(List<Objection> objections) {
       List<Objection> open = objections.stream().filter(o -> !accepts(o.risk())).toList();
       BadRows rows = new BadRows(file.toString());
@@ -189,7 +194,10 @@ public final class ProductFileCommands {
       }
     }
 
-    /** What the quantities of a refused file most likely mean. */
+    /**
+     * Guesses from the objections how the user meant the file's quantities, so that the error can
+     * suggest the matching option.
+     */
     private Quantities meant(List<Objection> objections) {
       List<Risk> risks = objections.stream().map(Objection::risk).toList();
       if (risks.contains(Risk.SELLS_AGAIN) || risks.contains(Risk.KEEPS_TOTAL)) {
@@ -224,7 +232,10 @@ public final class ProductFileCommands {
       }
     }
 
-    /** If a request fails, the changes of the earlier ones remain. */
+    /**
+     * Sends the requests one after the other. If a request fails, the changes of the earlier
+     * requests remain in effect.
+     */
     private void send(StoreCalls store, List<List<ProductChange>> requests) {
       int all = requests.stream().mapToInt(List::size).sum();
       int made = 0;
@@ -262,7 +273,11 @@ public final class ProductFileCommands {
           + (allowOversell ? " --allow-oversell" : "");
     }
 
-    /** Prices are texts here, because other changes share their columns. */
+    /**
+     * Formats the prices of a price change with the decimal separator of the CSV output. This must
+     * be done here, because {@code from} and {@code to} are strings that also describe other kinds
+     * of change.
+     */
     private Difference forCsv(Difference d) {
       return d.change() == Kind.PRICE && d.from() != null
           ? new Difference(
@@ -309,7 +324,10 @@ public final class ProductFileCommands {
                 + " quantity.")
     private boolean withReserved;
 
-    /** A row in JSON and YAML, with the fields of the columns that the export has. */
+    /**
+     * One product or pool in the JSON and YAML output. Its fields correspond to the columns of the
+     * CSV export.
+     */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record Exported(
         String name,
@@ -369,7 +387,7 @@ public final class ProductFileCommands {
     }
 
     private void export(List<Pool> pools, List<Product> full) {
-      // A store that uses no pools and times gets no columns for them.
+      // If the store uses no pools, sale times or descriptions, the export omits their columns.
       boolean hasSetup = !pools.isEmpty() || full.stream().anyMatch(SetupWords::hasSetup);
       List<Item> items = new ArrayList<>();
       Map<String, Long> reserved = new HashMap<>();

@@ -22,7 +22,11 @@ import toystore.toyctl.cluster.ToyctlException;
 
 /** Reads the product file of {@code up} or {@code product import}. */
 public final class ProductFileReader {
-  /** An import can add a stock that grew by restocks in several changes of one request. */
+  /**
+   * The largest quantity that an imported row may have. It exceeds the limit for one change,
+   * because restocks can have raised an exported stock above that limit. The import adds such a
+   * stock with several changes in one request.
+   */
   private static final long MAX_IMPORTED = 100 * ProductCsv.MAX_QUANTITY;
 
   private final ColumnsOption columns;
@@ -34,7 +38,7 @@ public final class ProductFileReader {
   }
 
   /**
-   * Reads the file of {@code up}.
+   * Reads and checks the file from which {@code toyctl up} takes the first products of a store.
    *
    * @param shownZone the zone in which warnings show times
    */
@@ -42,7 +46,9 @@ public final class ProductFileReader {
     try {
       ProductCsv.Content content = read(file, ProductCsv.MAX_QUANTITY, output);
       if (store.ignoresFile() && !content.items().isEmpty()) {
-        // The file may use pools of the store, which may have its names already.
+        // The store already exists and ignores the file, so skip the checks for a new store. They
+        // could fail wrongly: the file may refer to the store's pools, and the store may already
+        // have products with the file's names.
         return content.items();
       }
       ProductWarnings warnings = new ProductWarnings(ImportPlan.MOST_NAMED);
@@ -57,7 +63,11 @@ public final class ProductFileReader {
     }
   }
 
-  /** The first file has no option for consent. A seller who accepts a risk imports the file. */
+  /**
+   * Refuses a new store's file if its sale setup has any of the {@link SetupRisks}. {@code toyctl
+   * up} has no option that accepts a risk. A seller who wants to accept one must start an empty
+   * store and import the file.
+   */
   private static void requireSafe(
       Path file, List<ProductCsv.Item> items, Map<String, Integer> lines) {
     SetupRisks risks = StoredProduct.risks(items.stream().map(StoredProduct::unsold).toList());
@@ -106,7 +116,8 @@ public final class ProductFileReader {
       String[] parts = entry.split("=", 2);
       String column = unquoted(parts[0]).toLowerCase(Locale.ROOT);
       int index = ProductCsv.COLUMNS.indexOf(column);
-      // Any title can be passed over, except the three that each file needs.
+      // An entry with nothing after the '=' means that this column of the file is ignored. That is
+      // allowed for any column except the three required ones: name, price and quantity.
       if (parts.length < 2 || (parts[1].isBlank() ? index >= 0 && index < 3 : index < 0)) {
         throw wrong(
             entry, "is not like price=Cost, for one of " + String.join(", ", ProductCsv.COLUMNS));
@@ -133,7 +144,10 @@ public final class ProductFileReader {
         ExitCode.USAGE, "--columns", "'" + entry + "' " + why, "toyctl product import --help");
   }
 
-  /** The refusal of a file. Each of several bad rows gets a line of its own. */
+  /**
+   * Creates the error for an invalid file. If there are several bad rows, each gets its own line in
+   * the message.
+   */
   static ToyctlException invalid(String what, String remedy, ConfigException e) {
     List<String> rows = String.valueOf(e.getMessage()).lines().map(TextTable::printable).toList();
     String why = (rows.size() > 1 ? "the file has bad rows\n  " : "") + String.join("\n  ", rows);

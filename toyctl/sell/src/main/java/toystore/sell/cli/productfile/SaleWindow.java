@@ -9,11 +9,17 @@ import toystore.productfile.TimeText;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.SaleState;
 
-/** The time in which something can be bought: from the opening, up to but without the close. */
+/**
+ * The period in which a product or pool can be bought, from the opening (inclusive) to the close
+ * (exclusive).
+ */
 record SaleWindow(long opensMs, long closesMs) {
   static final SaleWindow ALWAYS = new SaleWindow(SetupChange.NO_TIME, Long.MAX_VALUE);
 
-  /** The own times of a product or pool. */
+  /**
+   * Returns the period given by the product's or pool's own sale times, ignoring the pools that it
+   * uses.
+   */
   static SaleWindow own(StoredProduct item) {
     SetupChange setup = item.setup();
     long closes = requireNonNull(setup.closesAtMs());
@@ -21,7 +27,7 @@ record SaleWindow(long opensMs, long closesMs) {
         requireNonNull(setup.opensAtMs()), closes == SetupChange.NO_TIME ? Long.MAX_VALUE : closes);
   }
 
-  /** The time in which a product and all its pools are open. */
+  /** Returns the period in which a product and all its pools are open. */
   static SaleWindow withPools(StoredProduct item, Map<String, StoredProduct> store) {
     SaleWindow all = own(item);
     for (PoolUse use : item.uses()) {
@@ -39,13 +45,20 @@ record SaleWindow(long opensMs, long closesMs) {
         : opensMs > nowMs ? SaleState.UPCOMING : SaleState.OPEN;
   }
 
-  /** Whether these times end a close or a pause that the earlier ones had. */
+  /**
+   * Returns whether replacing {@code earlier} with this period would revive a sale. That is the
+   * case if a closed sale becomes open or upcoming, or if an upcoming (or paused) sale opens at
+   * once.
+   */
   boolean reopens(SaleWindow earlier, long nowMs) {
     SaleState was = earlier.state(nowMs);
     return was != state(nowMs) && (was == SaleState.CLOSED || state(nowMs) == SaleState.OPEN);
   }
 
-  /** Continues a sentence that begins with a name. */
+  /**
+   * Describes the period as the rest of a sentence that begins with the name of a product or pool,
+   * such as "is open and never closes".
+   */
   String inWords(long nowMs, ZoneId zone) {
     return switch (state(nowMs)) {
       case CLOSED ->

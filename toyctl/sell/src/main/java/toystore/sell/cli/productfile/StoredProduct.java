@@ -41,14 +41,17 @@ import toystore.toyctl.cluster.verify.OrderFence;
 import toystore.toyctl.cluster.verify.StockReader;
 
 /**
- * What toyctl knows about a product or pool of the store.
+ * A product or pool of the store with its stock figures, as toyctl has read it or as an import
+ * would leave it.
  *
- * @param product with its own units on hand.
- * @param reserved the units of reserved checkouts, which may come back
- * @param held the units of purchases in progress, which may come back too
- * @param sold the units of orders, less those that cancellations have returned
- * @param shortfall the units that the catalog takes from the next ones that are added
- * @param version the own version
+ * @param product the product or pool as a row of a product file. Its quantity is its own free
+ *     units, regardless of how many units its pools have
+ * @param reserved the units of reserved checkouts, which may become free again
+ * @param held the units of purchases in progress, which may also become free again
+ * @param sold the ordered units, less those that cancellations have returned
+ * @param shortfall the units that buyers have in excess of the recorded stock. The catalog deducts
+ *     them from the next units that are added
+ * @param version the version of the product's own stock, without the versions of its pools
  */
 record StoredProduct(
     Item product,
@@ -58,21 +61,30 @@ record StoredProduct(
     long sold,
     long shortfall,
     long version) {
-  /** An import does not wait long for the catalog if the front end's answer is nearly as good. */
+  /**
+   * How long an import waits for an answer that it can do without. For example, a front end's
+   * figures are often nearly as good as those of the catalog.
+   */
   private static final Duration SHORT_WAIT = Duration.ofSeconds(4);
 
-  /** The catalog normally learns of a sale 100 ms after the buyer. */
+  /**
+   * How long an import waits for the catalog to learn the outcome of recent purchases and
+   * checkouts. The catalog normally learns of a sale 100 ms after the buyer.
+   */
   private static final Duration SETTLE_WAIT = Duration.ofSeconds(2);
 
-  /** Stands for the close of a pool that a restore has closed without a time. */
+  /** The placeholder closing time of a pool that a restore has closed without setting a time. */
   static final long CLOSED_BY_RESTORE = 0;
 
-  /** Whether this is a pool, or has one or a sale time. Any other quantity may count a shelf. */
+  /**
+   * Returns whether this is a pool, or a product that uses a pool or has a sale time. The quantity
+   * of any other product may simply be a count of the goods on a shelf.
+   */
   boolean hasPlaces() {
     return product.pool() || !setup().with(Description.NONE).equals(ItemSetup.PLAIN);
   }
 
-  /** All units, whether they are free, reserved or sold. */
+  /** Returns the number of all units: free, held, reserved and sold. */
   long total() {
     return product.quantity() + taken();
   }
@@ -81,7 +93,10 @@ record StoredProduct(
     return reserved + held + sold;
   }
 
-  /** The setup, with a value for each field. */
+  /**
+   * Returns the sale setup, with default values instead of null for the pools, times, queue and
+   * pace.
+   */
   SetupChange setup() {
     return ItemSetup.after(product);
   }
@@ -90,7 +105,10 @@ record StoredProduct(
     return ItemSetup.uses(setup());
   }
 
-  /** The {@link CatalogSize} of these rows, without the sale times of products that use no pool. */
+  /**
+   * Estimates the size of these products and pools in the catalog, in bytes; see {@link
+   * CatalogSize}. The estimate omits the sale times of products that use no pool.
+   */
   static long bytes(Collection<StoredProduct> rows) {
     long bytes = 0;
     for (StoredProduct row : rows) {
@@ -105,7 +123,10 @@ record StoredProduct(
     return requireNonNullElse(product.limit(), 0L);
   }
 
-  /** Whether the product never refills itself, so that its total means something. */
+  /**
+   * Returns whether the product never refills itself. Only then is its {@link #total} a fixed
+   * number.
+   */
   boolean isFinite(boolean storeRefills) {
     return !storeRefills
         || product.pool()
@@ -113,7 +134,11 @@ record StoredProduct(
         || product.restock() != RestockPolicy.AUTO;
   }
 
-  /** The same product on sale, with the rules of a row, this further setup, and this stock. */
+  /**
+   * Returns this product as it will be after an import. It is then on sale, has the price and the
+   * rules of {@code row}, has {@code setup} applied to its sale setup, and has {@code onHand} free
+   * units.
+   */
   StoredProduct changed(Item row, SetupChange setup, long onHand) {
     Item item =
         new Item(
@@ -127,7 +152,7 @@ record StoredProduct(
     return new StoredProduct(item, false, reserved, held, sold, shortfall, version);
   }
 
-  /** A product or pool of which nothing is sold yet. */
+  /** Returns a new product or pool, of which nothing is reserved or sold yet. */
   static StoredProduct unsold(Item item) {
     return new StoredProduct(item, false, 0, 0, 0, 0, 0);
   }
@@ -147,17 +172,27 @@ record StoredProduct(
     return new StoredProduct(item(p), false, p.reserved(), 0, p.sold(), 0, p.version());
   }
 
-  /** An unlimited stock equals the word in a file, however much of it is sold. */
+  /**
+   * Maps any unlimited stock to the value that the word "unlimited" has in a product file. The two
+   * then compare as equal, however many units have been sold.
+   */
   private static long asInFile(long onHand) {
     return Unlimited.is(onHand) ? Unlimited.UNITS : onHand;
   }
 
-  /** Judges the set-up of these rows. The API does not say which pools an earlier release added. */
+  /**
+   * Returns a checker for the risks in the sale setup of these products and pools. The default door
+   * of a pool depends on the release that added the pool. The API does not report that release, so
+   * every pool is treated as if the current release had added it.
+   */
   static SetupRisks risks(Collection<StoredProduct> rows) {
     return SetupRisks.among(rows.stream().map(StoredProduct::stock).toList());
   }
 
-  /** The row as far as {@link SetupRisks} looks at it. */
+  /**
+   * Converts this product or pool to a {@link Stock}. Only the fields that {@link SetupRisks} reads
+   * have real values.
+   */
   Stock stock() {
     var setup =
         new SaleSetup(
@@ -224,7 +259,11 @@ record StoredProduct(
             SetupWords.description(p)));
   }
 
-  /** Reads the products by their names, as exactly as the import of these items needs them. */
+  /**
+   * Reads the store's products and pools, and returns them by name. The answer of a front end is
+   * enough, unless the import sets quantities or has names that the front end does not list. In
+   * those cases this method also asks the catalog.
+   */
   static Map<String, StoredProduct> read(
       CommandContext context, StoreConfig config, List<Item> items, Quantities quantities)
       throws InterruptedException {
@@ -243,7 +282,8 @@ record StoredProduct(
     if (!hasOthers && !setsQuantities) {
       return all;
     }
-    // Front ends show neither retired products nor the reservations of the last moment.
+    // Ask the catalog, because front ends show neither retired products nor the most recent
+    // reservations.
     NodeClient client = context.clients().nodes(config);
     StockReader catalog = new StockReader(config, client);
     boolean setsTotals = quantities == Quantities.TOTAL;
@@ -275,7 +315,11 @@ record StoredProduct(
     return all;
   }
 
-  /** Without a catalog, only the status of a single read tells a retired name from a new one. */
+  /**
+   * Returns whether the item's name belongs to a retired product or pool. If no catalog replica
+   * answers, the only way to find out is to read that name from a front end: it answers 410 for a
+   * retired name and 404 for an unknown one.
+   */
   private static boolean isRetired(ToyStore store, Item item) throws InterruptedException {
     try {
       var _ = item.pool() ? store.sales().pool(item.name()) : store.product(item.name());
@@ -288,7 +332,10 @@ record StoredProduct(
     }
   }
 
-  /** The products whose stock the import sets, and whose held or reserved units may be sold. */
+  /**
+   * Returns the names of the products whose stock the import sets and that have held or reserved
+   * units. These units may already be sold without the catalog knowing it yet.
+   */
   private static List<String> unsure(
       Stock.Report report, List<Item> items, boolean setsQuantities) {
     Set<String> listed =
@@ -300,17 +347,22 @@ record StoredProduct(
         .toList();
   }
 
-  /** The length of the journal, or 0 if no order leader tells it. */
+  /** Returns the number of records in the journal, or 0 if no order leader answers. */
   private static long records(StoreConfig config, NodeClient client) throws InterruptedException {
     try {
       return OrderFence.append(config, client, SHORT_WAIT, Deadline.in(SHORT_WAIT)).records();
     } catch (ToyctlException _) {
-      // Products can be changed without the order log. The import names what it takes as reserved.
+      // Do not fail, because products can be changed while the order replicas are down. The
+      // import's warnings tell the user which units it has treated as reserved.
       return 0;
     }
   }
 
-  /** The front end's rule comes first, because an export has it: never, if nothing is restocked. */
+  /**
+   * Converts a row from the catalog. The restock rule is taken from the front end's view {@code
+   * shown} if there is one, because an export contains that rule. It can differ from the catalog's
+   * rule: front ends report "never" while the store's settings disable all refills.
+   */
   private static StoredProduct of(Stock s, @Nullable StoredProduct shown) {
     SaleSetup setup = s.saleSetup();
     Long closes = setup.closesAtMs();

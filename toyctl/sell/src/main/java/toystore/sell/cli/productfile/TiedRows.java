@@ -13,15 +13,22 @@ import toystore.internal.stored.catalog.SetupRisks;
 import toystore.protocol.api.PoolUse;
 
 /**
- * Finds the rows of an import that must be in one request, because the catalog judges the set-up
- * that each request leaves. A stored pool that gets another door or evening is tied to its stored
- * products, and to the shares that join it.
+ * Finds the rows of an import that are <em>tied</em>, meaning that they must be sent in one
+ * request. The catalog checks the sale setup after each request, and could refuse a state in which
+ * only some of these rows have changed.
+ *
+ * <p>If the import changes the door of a stored pool, or the evening of which it is a share, that
+ * pool is tied to the stored products that use it. It is also tied to the pools that are or become
+ * its shares.
  */
 final class TiedRows {
   private final Map<String, StoredProduct> before;
   private final Map<String, StoredProduct> after;
 
-  /** Leads from each tied name towards the one that stands for its group, which leads to itself. */
+  /**
+   * A union-find structure of the tied rows. It maps each name to its parent. The root represents a
+   * set of tied rows, and maps to itself.
+   */
   private final Map<String, String> leads = new HashMap<>();
 
   TiedRows(Map<String, StoredProduct> before, Map<String, StoredProduct> after) {
@@ -47,15 +54,17 @@ final class TiedRows {
   }
 
   /**
-   * Groups the changed rows: first the single pools, then the tied rows, and then the single
-   * products. Otherwise the rows keep their order, in which pools come first.
+   * Divides the names of the changed rows into lists that must each be sent in one request. Untied
+   * pools come first, then the sets of tied rows, and then untied products. Within each of these
+   * three parts, the rows keep their given order, in which pools come first.
    */
   List<List<String>> groups(Collection<String> changed) {
     List<List<String>> pools = new ArrayList<>();
     Map<String, List<String>> tied = new LinkedHashMap<>();
     List<List<String>> products = new ArrayList<>();
     for (String name : changed) {
-      // A new price or quantity brings no risk.
+      // A row whose sale setup stays the same can be sent alone, because a new price or quantity
+      // cannot make the setup risky.
       if (leads.containsKey(name) && !hasSameSetup(name)) {
         tied.computeIfAbsent(group(name), _ -> new ArrayList<>()).add(name);
       } else {
@@ -65,7 +74,7 @@ final class TiedRows {
     return Stream.of(pools, tied.values(), products).flatMap(Collection::stream).toList();
   }
 
-  /** Adds a row to the group of a pool, if that pool has one. */
+  /** Ties a row to a pool, if that pool already belongs to a set of tied rows. */
   private void tie(String name, String pool) {
     if (leads.containsKey(pool)) {
       leads.put(group(name), group(pool));
@@ -77,7 +86,7 @@ final class TiedRows {
     while (!leads.getOrDefault(group, group).equals(group)) {
       group = requireNonNull(leads.get(group));
     }
-    // The next search for this name takes the short way.
+    // Path compression: the next search for this name reaches the root directly.
     leads.put(name, group);
     return group;
   }

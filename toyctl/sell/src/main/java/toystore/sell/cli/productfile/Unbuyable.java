@@ -17,30 +17,37 @@ import toystore.protocol.api.Product;
 import toystore.toyctl.cli.context.Plural;
 
 /**
- * Finds the products that nobody can buy, however long they wait, and {@link GuestPlaces} that
- * others can.
+ * Warns of products that nobody can ever buy with their current settings. It also adds the warnings
+ * of {@link GuestPlaces}, about seats for guests that the public can buy.
  */
 public final class Unbuyable {
-  /** The most by which the reserved and sold units of the API lag behind the free ones. */
+  /**
+   * The longest time by which the API's numbers of reserved and sold units lag behind its number of
+   * free units.
+   */
   private static final Duration LAG = Duration.ofSeconds(2);
 
   private Unbuyable() {}
 
-  /** The warnings for the file of a new store. */
+  /** Returns the warnings for the product file of a new store. */
   static List<String> inNewStore(List<Item> items, ZoneId zone) {
     Map<String, StoredProduct> store = new LinkedHashMap<>();
     items.forEach(item -> store.put(item.name(), StoredProduct.unsold(item)));
     return warnings(store, store.keySet(), _ -> true, zone);
   }
 
-  /** The warnings for a product that a command has changed, or for all products of such a pool. */
+  /**
+   * Returns the warnings after a command has changed one product or pool. For a pool, they cover
+   * all products that use it.
+   */
   public static List<String> afterChange(
       ToyStore shop, String name, boolean isPool, boolean isNew, ZoneId zone)
       throws InterruptedException {
     if (read(shop, name, isPool, isNew, zone).isEmpty()) {
       return List.of();
     }
-    // In a rush, units have left the free ones before they show up as reserved or sold.
+    // Wait and check again, because the warning may be false. During a rush, units disappear from
+    // the free count before they appear as reserved or sold, so a total can look too low.
     Thread.sleep(LAG);
     return read(shop, name, isPool, isNew, zone);
   }
@@ -59,9 +66,11 @@ public final class Unbuyable {
   }
 
   /**
-   * The warnings for some products, and for the products of some pools.
+   * Returns the warnings for the products and pools in {@code names}, and for the products that use
+   * one of these pools.
    *
-   * @param isNew a close that has passed is a mistake only for these
+   * @param isNew tells whether a name has just been added. A closing time in the past causes a
+   *     warning only for such a name
    */
   static List<String> warnings(
       Map<String, StoredProduct> store, Set<String> names, Predicate<String> isNew, ZoneId zone) {

@@ -1,4 +1,4 @@
-/** The import and export of product files, and what an import would change. */
+/** Imports and exports product files, and works out which changes an import would make. */
 @NullMarked
 package toystore.sell.cli.productfile;
 

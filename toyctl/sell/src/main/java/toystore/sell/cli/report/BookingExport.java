@@ -11,7 +11,7 @@ import toystore.toyctl.cli.context.CommandOutput;
 import toystore.toyctl.cli.context.DataText;
 import toystore.toyctl.cluster.ExitCode;
 
-/** Prints the bookings of a report. The payouts come last. */
+/** Prints the bookings behind a report: each sale, refund and payout. The payouts come last. */
 final class BookingExport {
   private final SalesQuery query;
   private final CommandOutput output;

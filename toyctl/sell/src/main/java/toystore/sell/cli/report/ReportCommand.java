@@ -30,7 +30,7 @@ import toystore.toyctl.cluster.ToyctlException;
       "A cancellation counts on its own day, with the amount that was refunded."
     })
 public final class ReportCommand extends ToyctlCommand {
-  /** The rows that are formatted at once, which bounds the memory. */
+  /** The number of rows that are formatted at once. It bounds the memory that the output needs. */
   private static final int PART = 1_000;
 
   @Option(
@@ -64,7 +64,8 @@ public final class ReportCommand extends ToyctlCommand {
     List<SalesRow> rows = sales("report", null, sales -> read(sales, query));
     boolean byDay = query.by() == SalesQuery.By.DAY;
     if (bookings) {
-      // The report has refused a range with archived orders, and named one that can be had.
+      // The report was read above even in this case, because it validates the range of days. It
+      // refuses a range with archived orders, and suggests a range that is available.
       return sales("report", null, new BookingExport(query, output)::run);
     }
     if (output.isForPeople()) {
@@ -113,7 +114,7 @@ public final class ReportCommand extends ToyctlCommand {
         });
   }
 
-  /** Reads the options of a command, and makes a usage error of a wrong one. */
+  /** Runs a parser of a command's options, and turns an invalid option into a usage error. */
   static SalesQuery parsed(CommandContext context, String command, Supplier<SalesQuery> parser) {
     try {
       return parser.get();
@@ -131,7 +132,10 @@ public final class ReportCommand extends ToyctlCommand {
     }
   }
 
-  /** Only people get a last row with the totals. A program would count it twice. */
+  /**
+   * Renders the text table, with a last row of totals. Machine-readable formats have no such row,
+   * because a program that adds up the rows would count everything twice.
+   */
   private static String table(List<SalesRow> rows, boolean byDay) {
     int first = byDay ? 0 : 1;
     String[] header = {"DAY", "NAME", "SOLD", "CANCELLED", "REVENUE", "REFUNDED", "NET"};

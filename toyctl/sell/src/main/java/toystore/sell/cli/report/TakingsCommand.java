@@ -51,7 +51,8 @@ public final class TakingsCommand extends ToyctlCommand {
     if (output.isCsv()) {
       output.progress(when);
     }
-    // CSV has the column paid_by also on a day without labels.
+    // List the columns explicitly, so that the CSV has the column paid_by even if no row has a
+    // value for it.
     output.part(
         List.of("paid_by", "revenue", "refunded", "net"),
         rows,

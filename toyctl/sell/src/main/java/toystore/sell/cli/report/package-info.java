@@ -1,4 +1,7 @@
-/** The commands that report revenue, and the bookings behind their sums. */
+/**
+ * The commands that report revenue, and that list the individual sales, refunds and payouts behind
+ * it.
+ */
 @NullMarked
 package toystore.sell.cli.report;
 

@@ -13,18 +13,23 @@ import toystore.toyctl.cluster.StoreErrors.Topic;
 import toystore.toyctl.cluster.ToyctlException;
 
 /**
- * Makes changes of products and pools in the name of the user, and explains their failures.
+ * Sends changes of products and pools to the store, with the login name of the current user as
+ * their author. It turns failures into error messages for that user.
  *
  * @param limit how long each request may take, with all its retries
  */
 public record ChangeSender(StoreCalls store, Duration limit) {
-  /** Changes one product, and suggests another name if the store does not know this one. */
+  /**
+   * Changes one product. If the store has no product with this name, the error suggests a similar
+   * name.
+   */
   public ChangedProduct product(ProductChange change) throws InterruptedException {
     Deadline deadline = Deadline.in(limit);
     try {
       return send(List.of(change)).getFirst();
     } catch (StoreException e) {
-      // With "uses", the missing one can also be a pool.
+      // If the change sets "uses", a 404 can also mean that one of those pools does not exist. So
+      // suggest no product name in that case.
       throw e.status() == 404 && change.uses() == null
           ? Lookups.unknownProduct(
               store, change.name(), "toyctl product get ", "", e.failure(), deadline)

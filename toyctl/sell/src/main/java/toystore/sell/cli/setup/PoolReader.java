@@ -14,7 +14,7 @@ import toystore.toyctl.cluster.ToyctlException;
 public final class PoolReader {
   private PoolReader() {}
 
-  /** Reads a pool, or says which one the user may have meant. */
+  /** Reads a pool. If no pool has this name, the error suggests a similar name. */
   public static Pool read(CommandContext context, String name) throws InterruptedException {
     return context.clients().sales(what(name), null, sales -> read(sales, name));
   }

@@ -24,11 +24,17 @@ import toystore.protocol.api.Product;
 import toystore.protocol.api.ProductChange;
 import toystore.protocol.api.RestockPolicy;
 
-/** Pools, sale times and queues in the forms of the API and of people. */
+/**
+ * Converts sale setups (pools, sale times, queues and descriptions) to and from the API's types,
+ * and formats them as text for people.
+ */
 public final class SetupWords {
   private SetupWords() {}
 
-  /** Adds the fields that a setup sets to a change. Both have the names of the API. */
+  /**
+   * Returns the change with all fields added that the setup sets. The fields are copied by name,
+   * because both types use the field names of the API.
+   */
   public static ProductChange withSetup(ProductChange change, SetupChange setup) {
     if (setup.equals(SetupChange.NONE)) {
       return change;
@@ -45,7 +51,10 @@ public final class SetupWords {
     }
   }
 
-  /** Adds those rules to a change that are not null. */
+  /**
+   * Returns the change with the restock rule and the limit added, unless they are null. With {@code
+   * mayOversell}, the change also accepts the risk of overselling.
+   */
   public static ProductChange withRules(
       ProductChange change,
       @Nullable RestockPolicy restock,
@@ -56,7 +65,10 @@ public final class SetupWords {
     return mayOversell ? change.allowingOversell() : change;
   }
 
-  /** What the setup sets, such as {@code opens_at 2030-01-31T10:00:00+01:00} and {@code pace 5}. */
+  /**
+   * Describes each field that the setup sets, such as {@code opens_at 2030-01-31T10:00:00+01:00}
+   * and {@code pace 5}.
+   */
   public static List<String> words(SetupChange setup, ZoneId zone) {
     return SetupField.givenIn(setup).entrySet().stream()
         .map(given -> given.getKey() + " " + word(given.getValue(), setup, zone))
@@ -79,8 +91,11 @@ public final class SetupWords {
   }
 
   /**
-   * It has a door only if that differs from the default, so that a new part_of in an export closes
-   * it.
+   * Returns the description of a pool. Its field {@code door}, which says whether tickets are
+   * admitted at the pool, is null if the pool has the default.
+   *
+   * <p>An export therefore leaves that cell empty. If the seller then fills in {@code part_of} and
+   * imports the file, the pool gets the default of a share, which is to admit nobody.
    */
   public static Description description(Pool pool) {
     Boolean usual = pool.partOf() == null && !Unlimited.is(pool.quantity());
@@ -94,24 +109,27 @@ public final class SetupWords {
             (usual.equals(pool.door()) && pool.doorForAll() == null) ? null : pool.door()));
   }
 
-  /** A description in one cell of a table, or null if it is empty. */
+  /** Formats a description for one cell of a table. Returns null if the description is empty. */
   public static @Nullable String cell(Description row, ZoneId zone) {
     return row.equals(Description.NONE)
         ? null
         : String.join(", ", words(SetupChange.NONE.with(row), zone));
   }
 
-  /** A time of the API in a zone, or null for null. */
+  /** Formats a timestamp from the API in the given zone. Returns null if the timestamp is null. */
   public static @Nullable String local(@Nullable String time, ZoneId zone) {
     return time == null ? null : TimeText.format(ms(time), zone);
   }
 
-  /** A time of the API, or {@link SetupChange#NO_TIME} for null. */
+  /**
+   * Converts a timestamp from the API to milliseconds since 1970. Returns {@link
+   * SetupChange#NO_TIME} if the timestamp is null.
+   */
   public static long ms(@Nullable String time) {
     return time == null ? SetupChange.NO_TIME : Instant.parse(time).toEpochMilli();
   }
 
-  /** Whether a product uses a pool, or has a sale time or a description. */
+  /** Returns whether a product uses a pool, or has a sale time or a description. */
   public static boolean hasSetup(Product product) {
     return !uses(product).isEmpty()
         || product.opensAt() != null

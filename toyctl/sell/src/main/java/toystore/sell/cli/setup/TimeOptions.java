@@ -29,7 +29,10 @@ public final class TimeOptions {
       description = "When the sale closes. With none, a closed sale opens again.")
   private @Nullable String closesAt;
 
-  /** Reads the time of an option, which is null if the user has not given it. */
+  /**
+   * Parses the value of a time option into milliseconds since 1970. Returns null if the user has
+   * not given the option.
+   */
   static @Nullable Long ms(String option, @Nullable String text, Supplier<ZoneId> zone) {
     if (text == null) {
       return null;

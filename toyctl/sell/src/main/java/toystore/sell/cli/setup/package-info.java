@@ -1,4 +1,7 @@
-/** What the commands for products, pools and product files share: pools and sale times. */
+/**
+ * Options and helpers that the commands for products, pools and product files have in common,
+ * mostly for the sale setup: pools, sale times and descriptions.
+ */
 @NullMarked
 package toystore.sell.cli.setup;
 

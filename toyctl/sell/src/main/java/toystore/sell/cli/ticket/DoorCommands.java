@@ -21,7 +21,10 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.TicketText;
 
-/** The commands that admit tickets at a place, and count them. */
+/**
+ * The commands that admit tickets at a door, and count the admitted tickets. A door is named after
+ * its pool, or after the product if the tickets use no pool.
+ */
 final class DoorCommands {
   private static final String PLACE =
       "The pool, such as Friday, or the product if its tickets use no pool.";
@@ -61,7 +64,8 @@ final class DoorCommands {
                       : sales.tickets().admit(code, at, key.value()));
       String place = ProductName.canonical(at);
       output.outcome(ticket, () -> text(ticket, place));
-      // A repeated key gets the ticket as it is now.
+      // For a repeated idempotency key, the store changes nothing and returns the ticket's current
+      // state. Warn if that state is the opposite of what this command asked for.
       if (ticket.admissions().stream().anyMatch(made -> made.at().equals(place)) == undo) {
         output.warn(
             "this key was used before, and the "
@@ -106,7 +110,11 @@ final class DoorCommands {
       return ExitCode.OK;
     }
 
-    /** The store counts zero for a mistyped name, which would look like an empty hall. */
+    /**
+     * Reads the number of admissions. If it is zero, this method checks that the name belongs to a
+     * product or pool. The store also answers zero for a mistyped name, which would look like an
+     * empty hall.
+     */
     private AdmissionCount read(ToyStore store) throws InterruptedException {
       Sales sales = store.sales();
       AdmissionCount count = sales.tickets().admitted(at);

@@ -35,7 +35,10 @@ import toystore.toyctl.cluster.TicketText;
       DoorCommands.CountCommand.class
     })
 public final class TicketCommand {
-  /** Errors begin with this word and not with the code, because they often end up in logs. */
+  /**
+   * The word with which error messages begin. They do not begin with the ticket's code, because the
+   * code is secret and error messages often end up in log files.
+   */
   static final String WHAT = "ticket";
 
   static final String CODE = "Code of the ticket. Letter case and hyphens do not matter.";
@@ -107,7 +110,11 @@ public final class TicketCommand {
       return ExitCode.OK;
     }
 
-    /** A script that has asked only for the codes must not go on without them. */
+    /**
+     * Explains why the store has withheld the tickets' codes. With {@code --quiet} the command
+     * fails instead of warning, because a script that has asked only for the codes must not
+     * continue without them.
+     */
     private void explainMissingCodes() {
       String why =
           "a lost order may have had this number, so the codes are not shown. Give the --proof that"

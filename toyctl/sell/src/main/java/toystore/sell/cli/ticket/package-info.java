@@ -1,4 +1,4 @@
-/** The commands for tickets and the door. */
+/** The commands that show, replace and admit tickets. */
 @NullMarked
 package toystore.sell.cli.ticket;
 
