@@ -131,8 +131,8 @@ public final class ChaosExperiment implements AutoCloseable {
   }
 
   /**
-   * Waits until the clients have received this many further acknowledgements per client, on
-   * average.
+   * Waits until the clients have received, on average, {@code perClient} more acknowledgements of
+   * purchases each.
    */
   public void awaitPurchases(int perClient) throws InterruptedException {
     long goal = monitor.acknowledgements().count() + (long) perClient * clients;
@@ -150,7 +150,8 @@ public final class ChaosExperiment implements AutoCloseable {
   }
 
   /**
-   * Checks all promises while the clients continue to send requests. All replicas must be running.
+   * Checks all promises of the store (see docs/internals/correctness.md) while the clients continue
+   * to send requests. All replicas must be running.
    */
   public PromiseReport verify() throws InterruptedException {
     return PromiseReport.of(store.config(), store.client(), monitor, true, TIMEOUT);
@@ -167,7 +168,10 @@ public final class ChaosExperiment implements AutoCloseable {
     startEndedNodes();
   }
 
-  /** Throws if a node does not start, because the checkers would wait for it for hours. */
+  /**
+   * Starts every node that is not running. Throws if a node does not start, because the checkers
+   * would otherwise wait for that node for hours.
+   */
   void startEndedNodes() throws InterruptedException {
     store.start(store.names().stream().filter(node -> !store.isRunning(node)).toList());
   }

@@ -15,14 +15,16 @@ import toystore.lab.report.ReportPage.Section;
 /**
  * The result of {@code toyctl chaos}.
  *
- * @param effects what clients noticed of each injected fault, in the order of the injection
+ * @param effects the failed and slow requests that each fault caused, in the order of the injection
  * @param impossible the kinds of faults that this machine does not support
  * @param halts the number of times that a node halted because of a fault and was started again
- * @param electionsBesideNeighbours the elections while busy neighbours ran, or null if none ran
+ * @param electionsBesideNeighbours the number of leader elections during the fault "busy
+ *     neighbours", in which other processes compete for the CPU, or null if that fault was not
+ *     injected
  * @param purchases the latency of purchases, from the first attempt to the acknowledgement
  * @param errors the number of responses with status 503
  * @param disturbances the number of requests without a response
- * @param chart the purchases during the run
+ * @param chart a chart of the purchases during the run
  */
 record ChaosReport(
     long seed,
@@ -71,7 +73,7 @@ record ChaosReport(
     return tables().countOfEachKind();
   }
 
-  /** When each fault was injected, in milliseconds since the start, for the JSON report. */
+  /** Returns the time of each injection, in milliseconds since the start, for the JSON report. */
   @JsonProperty
   List<Long> marksMs() {
     return tables().faults().stream().map(InjectedFault::injectedMs).toList();

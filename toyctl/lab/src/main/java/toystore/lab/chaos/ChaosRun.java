@@ -25,8 +25,8 @@ import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ToyctlException;
 
 /**
- * Injects random faults one after the other, until the given time has passed or a promise is
- * broken.
+ * Injects random faults one after the other, until the given time has passed or the store breaks
+ * one of its promises (see docs/internals/correctness.md).
  */
 public final class ChaosRun {
   private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(60);
@@ -34,37 +34,43 @@ public final class ChaosRun {
   private static final int FAULTS_BETWEEN_CHECKS = 8;
 
   /**
-   * Between two faults, the store must acknowledge this many purchases, multiplied by the number of
-   * clients.
+   * The number of purchases per client that the store must acknowledge after a fault, before the
+   * next fault is injected.
    */
   private static final int RECOVERY_PURCHASES = 5;
 
   /**
-   * The chart must show gaps of this length, because the election of a new leader takes about this
-   * long.
+   * The shortest period without acknowledgements that must be visible in the chart. The election of
+   * a new leader takes about this long.
    */
   private static final int SHORTEST_VISIBLE_GAP_MS = 400;
 
-  /** After this time, no failed request is the late effect of an earlier fault. */
+  /**
+   * How long a healed fault can still make requests fail. The run waits this long before the fault
+   * "busy neighbours", during which any failed request is a violation.
+   */
   private static final Duration AFTERMATH = Duration.ofSeconds(5);
 
   private static final int STORM_PURCHASES = 10;
   private static final int STORM_CLIENTS = 4;
 
   /**
-   * Ten products, so that a product cache with eight entries has to evict entries. The last two
-   * products have little stock and sell out.
+   * The products of the workload. There are ten, so that a product cache with eight entries has to
+   * evict entries. The last two products have little stock and sell out.
    */
   static final List<String> PRODUCTS =
       List.of(
           "Tux", "Fox", "Lego", "Whale", "Barbie", "Marbles", "Bicycle", "Kite", "Drum", "Puzzle");
 
-  /** Baskets compete with purchases for a product that sells out. A ticket has a limit. */
+  /**
+   * The products that checkouts put into their baskets. "Puzzle" sells out, so checkouts compete
+   * with purchases for its last units. "Ticket" has a limit for each customer.
+   */
   private static final List<String> IN_BASKETS =
       List.of("Tux", "Fox", "Lego", "Whale", "Kite", "Puzzle", "Ticket");
 
   /**
-   * When a run ends.
+   * The limits of a run. The run ends when it reaches either limit.
    *
    * @param duration the longest duration of the run
    * @param faults the largest number of faults

@@ -4,9 +4,9 @@ import org.jspecify.annotations.Nullable;
 import toystore.toyctl.cluster.TextTable;
 
 /**
- * One crash. All times are in milliseconds. killedMs counts from the start of the experiment, and
- * the other times count from the kill. A gap is a time during which no client received an
- * acknowledgement.
+ * The measurements of one crash, in which a node is killed and then restarted. All times are in
+ * milliseconds. {@code killedMs} is measured from the start of the experiment, and the other times
+ * from the kill. A <em>gap</em> is a period during which no client received an acknowledgement.
  *
  * @param lastBefore the time of the last acknowledgement before the longest gap. It can be later
  *     than the kill, because a purchase in progress can still be acknowledged
@@ -18,10 +18,11 @@ import toystore.toyctl.cluster.TextTable;
  * @param caughtUp the time at which the killed node was ready again and had caught up with the
  *     other nodes
  * @param gap the length of the longest gap between the kill and the restart
- * @param slowest the latency of the slowest purchase that was in progress during the crash,
- *     including the node's return
- * @param returnGap the length of the longest gap after the time {@code restarted}
- * @param lastBeforeReturnGap the time of the last acknowledgement before that gap
+ * @param slowest the latency of the slowest purchase that was in progress at any time from the kill
+ *     until the restarted node had caught up and the load was steady again
+ * @param returnGap the length of the longest gap after the restart
+ * @param lastBeforeReturnGap the time of the last acknowledgement before the longest gap after the
+ *     restart
  */
 record Crash(
     int number,
@@ -37,7 +38,10 @@ record Crash(
     double slowest,
     double returnGap,
     double lastBeforeReturnGap) {
-  /** The longer one of the gap after the kill and the gap at the return. */
+  /**
+   * Returns the length of the gap after the kill or of the gap after the restart, whichever is
+   * longer.
+   */
   double longestGap() {
     return Math.max(gap, returnGap);
   }
@@ -46,7 +50,7 @@ record Crash(
     return returnGap > gap ? lastBeforeReturnGap : lastBefore;
   }
 
-  /** The length of the longest gap, and when it came. */
+  /** Describes the longest gap: its length, and whether it followed the kill or the restart. */
   String longestGapInWords() {
     String when = returnGap > gap ? "at the return" : "after the kill";
     return round(longestGap()) + " ms, " + when + " of " + node;

@@ -12,7 +12,10 @@ import toystore.lab.report.PurchaseChart.Span;
 
 /** Creates the charts of a crash demonstration. */
 final class CrashCharts {
-  /** More charts would make the page large, and would show nothing new. */
+  /**
+   * The largest number of charts that each show a single crash. More charts would make the page
+   * large, and would show nothing new.
+   */
   private static final int MAX_DETAILS = 12;
 
   private final AcknowledgementTimes acknowledgements;
@@ -25,7 +28,10 @@ final class CrashCharts {
     this.crashes = List.copyOf(crashes);
   }
 
-  /** The chart of the whole run, followed by one chart for each of the longest gaps. */
+  /**
+   * Returns the chart of the whole run, followed by charts of single crashes. The crash with the
+   * longest gap between two acknowledgements comes first.
+   */
   List<PurchaseChart> all() {
     List<PurchaseChart> charts = new ArrayList<>();
     charts.add(overview());

@@ -14,12 +14,17 @@ import toystore.toyctl.cluster.ToyctlException;
 
 /** Repeatedly kills a node of a throwaway store under load, and measures what clients notice. */
 public final class CrashDemo {
-  /** The target name for the order replica that is the leader at the time of each kill. */
+  /**
+   * A special value for the name of the node to kill. It selects the order replica that is the
+   * leader at the time of each kill.
+   */
   public static final String LEADER = "leader";
 
   private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(60);
 
-  /** The load counts as steady after this many acknowledgements for each client on average. */
+  /**
+   * The average number of acknowledgements per client after which the load is considered steady.
+   */
   private static final int STEADY = 5;
 
   private static final List<String> PRODUCTS = List.of("Tux", "Fox", "Lego");
@@ -38,9 +43,9 @@ public final class CrashDemo {
   }
 
   /**
-   * Kills the target the given number of times. This method waits before each kill until the load
-   * is steady, and until the previously killed node has caught up. A kill can happen during a
-   * transfer of leadership.
+   * Kills and restarts the node {@code target} the given number of times. Before each kill, this
+   * method waits until the load is steady and the previously killed node has caught up. It does not
+   * wait for a transfer of leadership to end, so a kill can happen during such a transfer.
    *
    * @param listener receives each line of the timeline
    */

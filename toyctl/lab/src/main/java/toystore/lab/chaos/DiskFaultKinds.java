@@ -28,7 +28,10 @@ final class DiskFaultKinds {
     this.store = store;
   }
 
-  /** Full disks and power losses, for nodes that have their own file system. */
+  /**
+   * Returns the kinds of faults that fill a disk or simulate a power loss. They need nodes that
+   * have their own file system on a loop device.
+   */
   List<FaultKind> ofLoopDisks(Map<String, LoopDisk> disks) {
     List<String> nodes = disks.keySet().stream().sorted().toList();
     return List.of(
@@ -59,7 +62,11 @@ final class DiskFaultKinds {
         store, affected, new Random(choices.number(Integer.MAX_VALUE)));
   }
 
-  /** Failed syncs that drop data, for nodes that have both a file system and the fault library. */
+  /**
+   * Returns the kind of fault in which fsync fails and the unsynced data are lost. It needs a node
+   * that has its own file system and has also loaded the {@link DiskFaultShim} library. Returns an
+   * empty list if no node has both.
+   */
   List<FaultKind> ofBoth(Map<String, LoopDisk> disks, Map<String, DiskFaultShim> libraries) {
     List<String> nodes = disks.keySet().stream().filter(libraries::containsKey).sorted().toList();
     return nodes.isEmpty()
@@ -79,7 +86,10 @@ final class DiskFaultKinds {
         Objects.requireNonNull(disks.get(node)));
   }
 
-  /** Writes and syncs that fail or are slow, for nodes that have loaded the fault library. */
+  /**
+   * Returns the kinds of faults in which writes and syncs fail or are slow, or a node is killed at
+   * a write. They need nodes that have loaded the {@link DiskFaultShim} library.
+   */
   List<FaultKind> ofLibraries(Map<String, DiskFaultShim> libraries) {
     List<String> nodes = libraries.keySet().stream().sorted().toList();
     return List.of(

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import toystore.toyctl.cluster.TextTable;
 
-/** Shows what clients noticed of each fault, as tables for terminals and HTML pages. */
+/** Shows the failed and slow requests of each fault as tables, for terminals and HTML pages. */
 final class FaultEffectTables {
   private final List<FaultEffect> effects;
 
@@ -29,13 +29,13 @@ final class FaultEffectTables {
         .collect(Collectors.toMap(InjectedFault::name, _ -> 1, Integer::sum, TreeMap::new));
   }
 
-  /** One row for each kind of fault, for a terminal. */
+  /** Returns a table with one row for each kind of fault, for a terminal. */
   TextTable kindsForTerminal() {
     return kinds(
         "FAULT", "TIMES", "STATUS 503", "NO RESPONSE", "WAITS OVER 1 S", "LONGEST WAIT (S)");
   }
 
-  /** One row for each kind of fault, for an HTML page. */
+  /** Returns a table with one row for each kind of fault, for an HTML page. */
   TextTable kindsForPage() {
     return kinds(
         "Kind of fault",
@@ -63,7 +63,7 @@ final class FaultEffectTables {
     return table;
   }
 
-  /** One row for each injected fault, for an HTML page. */
+  /** Returns a table with one row for each injected fault, for an HTML page. */
   TextTable each() {
     TextTable table =
         new TextTable(

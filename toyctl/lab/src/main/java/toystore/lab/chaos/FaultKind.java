@@ -9,7 +9,7 @@ import toystore.lab.faults.Fault;
  * @param factory creates a fault of this kind
  */
 record FaultKind(String name, Factory factory) {
-  /** Creates a fault with random choices. */
+  /** Creates a fault whose node and other parameters are chosen at random. */
   @FunctionalInterface
   interface Factory {
     Fault create(RandomChoices choices);

@@ -4,7 +4,7 @@ import toystore.lab.report.ReportPage;
 
 /** The result of an experiment that injects faults into a store. */
 public interface FaultReport {
-  /** Whether all promises held. */
+  /** Returns whether the store kept all its promises (see docs/internals/correctness.md). */
   boolean holds();
 
   /** The results of the check of each promise. */

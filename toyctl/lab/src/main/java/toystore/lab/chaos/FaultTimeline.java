@@ -11,7 +11,9 @@ import toystore.lab.report.ReportPage.Section;
  * The events of an experiment, with their times in milliseconds since the start of the experiment.
  */
 public final class FaultTimeline {
-  /** One event. */
+  /**
+   * An event with its description, and its time in milliseconds since the start of the experiment.
+   */
   public record Event(long ms, String what) {
     /** The event as one line of text, with its time in seconds. */
     public String text() {
@@ -31,6 +33,8 @@ public final class FaultTimeline {
   private final Consumer<Event> listener;
 
   /**
+   * Creates an empty timeline. The experiment starts at the time of this call.
+   *
    * @param listener receives each event when the event is added
    */
   public FaultTimeline(Consumer<Event> listener) {
@@ -52,7 +56,9 @@ public final class FaultTimeline {
     return (nanos - startNanos) / 1_000_000;
   }
 
-  /** The inverse of {@link #msOf}. */
+  /**
+   * Converts milliseconds since the start of the experiment to a value of {@link System#nanoTime}.
+   */
   long nanosOf(long ms) {
     return startNanos + ms * 1_000_000;
   }

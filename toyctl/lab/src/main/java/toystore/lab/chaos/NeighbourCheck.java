@@ -6,11 +6,13 @@ import org.jspecify.annotations.Nullable;
 import toystore.lab.check.WorkloadMonitor;
 
 /**
- * Checks what busy neighbours do to a store. Unlike other faults, they may only make it slow: a
- * failed request is a violation. An election harms no client by itself, so it is only reported.
+ * Checks how a store behaves during the fault "busy neighbours", in which other processes compete
+ * with the nodes for the CPU. Unlike other faults, this fault may only slow the store down, so a
+ * failed request is a violation. A leader election harms no client by itself, so elections are only
+ * counted and reported.
  */
 final class NeighbourCheck {
-  /** Reads the sum of the terms of all groups, which grows with each election. */
+  /** Reads the sum of the current terms of all Raft groups. The sum grows with each election. */
   @FunctionalInterface
   interface Terms {
     long sum() throws InterruptedException;
@@ -27,7 +29,10 @@ final class NeighbourCheck {
     this.timeline = timeline;
   }
 
-  /** Runs an action that injects the fault, heals it, and waits for the requests in progress. */
+  /**
+   * Runs the action, and counts the failed requests and the elections that occur meanwhile. The
+   * action must inject the fault, heal it, and wait for the requests that are still in progress.
+   */
   void around(ChaosExperiment.FaultAction action) throws IOException, InterruptedException {
     long termsBefore = terms.sum();
     long failedBefore = failedRequests();
@@ -51,7 +56,10 @@ final class NeighbourCheck {
     return monitor.unavailable().sum() + monitor.unanswered().sum();
   }
 
-  /** The elections during all checked faults, or null if there was no such fault. */
+  /**
+   * Returns the total number of elections during all calls of {@link #around}, or null if that
+   * method was never called.
+   */
   @Nullable Long elections() {
     return elections;
   }

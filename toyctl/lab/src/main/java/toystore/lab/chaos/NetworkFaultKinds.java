@@ -11,7 +11,10 @@ import toystore.settings.Role;
 final class NetworkFaultKinds {
   private static final Duration MAX_DELAY = Duration.ofMillis(200);
 
-  /** TCP has delivered a message 27 s after it was written. */
+  /**
+   * The longest delay of a message in the fault "late messages". The value is based on an observed
+   * case in which TCP delivered a message 27 s after it was written.
+   */
   private static final Duration MAX_LATE = Duration.ofSeconds(30);
 
   private static final double MIN_LOSS = 0.05;
@@ -21,6 +24,8 @@ final class NetworkFaultKinds {
   private final List<String> nodes;
 
   /**
+   * Creates the kinds of faults for the network of one store.
+   *
    * @param nodes the names of all nodes of the store
    */
   NetworkFaultKinds(FaultyNetwork network, List<String> nodes) {

@@ -25,17 +25,22 @@ import toystore.toyctl.cluster.verify.Verifier;
 import toystore.toyctl.cluster.verify.VerifyReport;
 
 /**
- * The results of checking the promises of the store.
+ * The results of checking the promises of the store. The promises and their numbers are listed in
+ * docs/internals/correctness.md.
  *
  * @param ledger the comparison of the acknowledged orders with the order log
  * @param replicasEqual whether all replicas were running and contained the same rows (promise P4)
  * @param stockExact whether the stock matches the orders (promise P3)
  * @param findings descriptions of the first violations, including violations that clients observed
  * @param findingCount the number of all violations
- * @param sales the checkouts with which promises P9 to P11 were checked, or null
- * @param pools the pools and queues with which promises P12 and P13 were checked, or null
- * @param tickets the admissions and refunds with which promise P14 was checked, or null
- * @param exchanges the exchanges with which promise P16 was checked, or null
+ * @param sales the totals of the check of checkouts and the feed (promises P9 to P11), or null if
+ *     that check did not run
+ * @param pools the totals of the check of pools and queues (promises P12 and P13), or null if that
+ *     check did not run
+ * @param tickets the totals of the check of admissions and refunds (promise P14), or null if that
+ *     check did not run
+ * @param exchanges the totals of the check of exchanges (promise P16), or null if that check did
+ *     not run
  */
 public record PromiseReport(
     AcknowledgedOrders.Result ledger,
@@ -51,7 +56,7 @@ public record PromiseReport(
     findings = List.copyOf(findings);
   }
 
-  /** A report about clients that used no checkouts. */
+  /** Creates a report for a run whose clients used no checkouts. */
   public PromiseReport(
       AcknowledgedOrders.Result ledger,
       boolean replicasEqual,
@@ -61,7 +66,7 @@ public record PromiseReport(
     this(ledger, replicasEqual, stockExact, findings, findingCount, null, null, null, null);
   }
 
-  /** The same report with the totals of further checks. */
+  /** Returns a copy of this report with the totals of the given checks. */
   public PromiseReport with(
       CheckoutLedger.@Nullable Totals sales,
       PoolLedger.@Nullable Totals pools,
@@ -99,8 +104,9 @@ public record PromiseReport(
       boolean soleClients,
       Duration timeout)
       throws InterruptedException {
-    // The audit must begin before the verifier appends its fence (a log entry that marks an index).
-    // Then all orders that the audit expects precede the fence in the log.
+    // Take the snapshot of the acknowledged orders before the verifier appends its fence, the log
+    // entry up to which it compares the replicas. Then every order that the audit expects precedes
+    // the fence in the order log.
     AcknowledgedOrders.Audit audit = monitor.ledger().audit(soleClients);
     Verifier verifier = new Verifier(config, client, timeout);
     VerifyReport report = verifier.verify();

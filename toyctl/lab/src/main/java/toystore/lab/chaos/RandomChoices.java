@@ -16,6 +16,8 @@ final class RandomChoices {
   private final String leader;
 
   /**
+   * Creates the source of choices for one fault.
+   *
    * @param longest the longest duration of a fault
    * @param leader the current order leader
    */
@@ -62,8 +64,8 @@ final class RandomChoices {
   }
 
   /**
-   * A random duration of the fault. Most durations are short, and a few can reach the longest
-   * duration.
+   * Returns a random duration for the fault. Most durations are at most about 3 s. One in eight is
+   * drawn from the whole range up to {@code longest}.
    */
   Duration faultDuration() {
     boolean shortFault = random.nextInt(8) != 0 && SHORT.compareTo(longest) < 0;

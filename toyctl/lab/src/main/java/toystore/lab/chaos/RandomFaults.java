@@ -21,11 +21,16 @@ public final class RandomFaults {
   static final String BUSY_NEIGHBOURS = "busy neighbours";
 
   /**
-   * Which kinds of faults a run uses. Busy neighbours slow down the whole machine, so they must be
-   * asked for: with their number, or with a text that names no other kind.
+   * The kinds of faults that a run uses.
    *
-   * @param only the kinds whose names contain one of these texts, or all if the list is empty
-   * @param neighbours the number of busy neighbours, or null for the usual one
+   * <p>The fault "busy neighbours" runs endless loops that slow down the whole machine, so a run
+   * uses it only on request. To request it, set {@code neighbours}, or add a text to {@code only}
+   * that matches its name and the name of no other kind.
+   *
+   * @param only texts that select each kind whose name contains one of them; an empty list selects
+   *     all kinds except the busy neighbours
+   * @param neighbours the number of endless loops, or null for the default, which depends on the
+   *     number of cores
    */
   public record Selection(List<String> only, @Nullable Integer neighbours) {
     public Selection {
@@ -51,6 +56,8 @@ public final class RandomFaults {
   private final List<String> unsupported = new ArrayList<>();
 
   /**
+   * Collects the kinds of faults that this machine supports, and applies the selection to them.
+   *
    * @param longest the longest duration of a fault
    */
   RandomFaults(ThrowawayStore store, long seed, Duration longest, Selection selection) {
@@ -96,7 +103,10 @@ public final class RandomFaults {
     }
   }
 
-  /** Returns the selected ones of these kinds, and then the busy neighbours if they are. */
+  /**
+   * Returns the kinds that match the selection. Appends the kind "busy neighbours" if the selection
+   * requests it.
+   */
   static List<FaultKind> select(List<FaultKind> kinds, Selection selection) {
     List<String> only = selection.only();
     boolean withNeighbours = selection.neighbours() != null;
@@ -146,7 +156,8 @@ public final class RandomFaults {
     return new RandomFault(
         kind.name(),
         kind.factory().create(choices),
-        // A store can hide a short load behind its timeouts.
+        // Busy neighbours always run for the longest duration. A short period of CPU load could end
+        // before any timeout of the store expires, and would then reveal nothing.
         kind.name().equals(BUSY_NEIGHBOURS) ? longest : choices.faultDuration(),
         kind.name().startsWith(ProcessFaultKinds.RETRY_STORM));
   }

@@ -18,18 +18,24 @@ import toystore.lab.check.Visitor;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 
-/** The buyers of a {@link SaleDemo}. Each has a thread, and they share the shop's connections. */
+/**
+ * The simulated buyers of a {@link SaleDemo}. Each buyer runs in its own thread. The buyers share a
+ * limited number of connections to the store, as the visitors of one web shop would.
+ */
 final class SaleCrowd {
   static final String HALL = "Hall";
 
-  /** The most places for one buyer, over all kinds of ticket. */
+  /** The largest number of seats that one buyer may have, over all kinds of ticket. */
   static final int LIMIT = 4;
 
   private static final String ADULT = "Adult";
   private static final String REDUCED = "Reduced";
   private static final String FAMILY = "Family";
 
-  /** The number of buyers that the shop's server lets enter at once. */
+  /**
+   * The number of buyers who can send their baskets at the same time. It simulates the connection
+   * limit of the shop's server.
+   */
   private static final int CONNECTIONS = 64;
 
   private final CheckoutChecker check;
@@ -52,7 +58,10 @@ final class SaleCrowd {
     this.seeds = new Random(seed);
   }
 
-  /** Three kinds of ticket that share the places. Each alone could fill the hall. */
+  /**
+   * Returns a hall with the given number of seats, and three kinds of ticket that share these
+   * seats. Each kind has enough stock to fill the hall alone.
+   */
   static Venue venue(int places) {
     return new Venue(
         HALL,
@@ -64,7 +73,7 @@ final class SaleCrowd {
             FAMILY, new Venue.Ticket(90, places, Map.of(HALL, 3))));
   }
 
-  /** Lets further buyers come. */
+  /** Starts {@code count} more buyers. */
   void add(int count) {
     for (int i = 0; i < count; i++) {
       int number = buyers++;
@@ -73,7 +82,7 @@ final class SaleCrowd {
     }
   }
 
-  /** The number of buyers who have their first answers. */
+  /** Returns the number of buyers whose initial baskets the store has answered. */
   int arrived() {
     return arrived.get();
   }
@@ -129,11 +138,17 @@ final class SaleCrowd {
         .expiringIn(reservedSeconds);
   }
 
+  /**
+   * Returns the basket with another reference, as if its buyer sent it from another browser tab.
+   */
   private static Basket tab(Basket basket, String name) {
     return basket.withReference(basket.customer() + " " + name);
   }
 
-  /** Waits for the turn of a checkout, and ends it. Returns whether it had a turn. */
+  /**
+   * Waits until a checkout gets its turn, and then pays for it, releases it or abandons it, at
+   * random. Returns false if the checkout is null or ends without a turn.
+   */
   private boolean takeTurn(Visitor visitor, @Nullable Checkout checkout, Random random)
       throws InterruptedException {
     Checkout reserved = checkout == null ? null : visitor.awaitTurn(checkout);
@@ -142,8 +157,8 @@ final class SaleCrowd {
     }
     int turn = turnsBegun.getAndIncrement();
     try {
-      // The sale must end, so everybody pays once the hall has been filled about one and a half
-      // times.
+      // The sale must end, so every buyer pays after a certain number of turns. A basket has about
+      // two seats, so by then the turns have reserved about 1.3 times the seats of the hall.
       boolean reliable = turn > places * 6 / 10;
       Shopper.Fate fate =
           reliable || random.nextBoolean() ? Shopper.Fate.PAYS : Shopper.Fate.any(random);
@@ -157,7 +172,10 @@ final class SaleCrowd {
     return true;
   }
 
-  /** Whether all places are sold, and nobody can give one back any more. */
+  /**
+   * Returns whether all seats are sold and no buyer is in the middle of a turn. Such a buyer could
+   * still return seats with a refund.
+   */
   boolean isSoldOut() throws InterruptedException {
     if (ledger.totals().sold() < places) {
       return false;
@@ -168,8 +186,8 @@ final class SaleCrowd {
   }
 
   /**
-   * Offers one place to somebody who does not wait. The store allows that only if the place is of
-   * no use to anybody in the queue.
+   * Starts a buyer who tries to buy one seat without joining the queue. The store allows this only
+   * if no waiting checkout could use the seat.
    */
   void offerAtTheDoor() {
     Basket basket = basket("at the door " + ++atTheDoor, new Basket.Line(ADULT, 1));

@@ -26,9 +26,12 @@ import toystore.sell.draw.DrawCheck;
 import toystore.settings.Role;
 
 /**
- * Lets buyers queue for a tenth as many places, and then come to the doors, while the leaders of
- * both groups are killed. Each step waits for the one before it, so a slow machine sees the same
- * event.
+ * Simulates a ticket sale with ten times as many buyers as seats. The buyers wait in a queue, and
+ * after the sale their tickets are scanned for admission. Meanwhile the demo kills the order leader
+ * and the catalog leader.
+ *
+ * <p>Each step begins when the previous step is complete, so a slow machine runs the same scenario
+ * as a fast machine.
  */
 public final class SaleDemo {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -36,7 +39,9 @@ public final class SaleDemo {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
   /**
-   * A smaller sale is over too soon for kills besides those at the opening and one at the doors.
+   * The number of buyers from which the demo kills leaders in every phase. A smaller sale ends too
+   * soon for so many kills. It has only the two kills at the opening, and one kill during the
+   * admission.
    */
   private static final int BUYERS_FOR_MORE_KILLS = 2_000;
 
@@ -125,7 +130,8 @@ public final class SaleDemo {
       }
       PromiseReport proof =
           PromiseReport.of(store.config(), store.client(), monitor, true, TIMEOUT)
-              // The report counts places, whatever tickets they were sold as.
+              // Use the totals of the hall, so that the report counts seats and not tickets. A
+              // family ticket takes several seats.
               .with(
                   new CheckoutLedger.Totals(
                       checkouts.events(),
@@ -188,7 +194,10 @@ public final class SaleDemo {
     awaitArrivals(earlyBuyers());
   }
 
-  /** Fails when no buyer has had an answer for a long time. */
+  /**
+   * Waits until the store has answered {@code count} buyers. Throws if no further buyer gets an
+   * answer within {@link #TIMEOUT}.
+   */
   private void awaitArrivals(int count) throws IOException, InterruptedException {
     int most = -1;
     Deadline deadline = Deadline.in(TIMEOUT);
@@ -205,7 +214,11 @@ public final class SaleDemo {
     }
   }
 
-  /** The opening passes while the catalog is down, and the leader that draws dies at once. */
+  /**
+   * Opens the sale, with two crashes. Kills the catalog leader just before the opening time, so
+   * that this time passes while the catalog is down. Then kills the order leader right after the
+   * draw, in which that leader has put the waiting checkouts into a random order.
+   */
   private void open(Promoter promoter) throws IOException, InterruptedException {
     Instant opening = promoter.openIn(COUNTDOWN);
     Duration left = Duration.between(Instant.now(), opening);
@@ -219,7 +232,10 @@ public final class SaleDemo {
     killAndRestart(Role.ORDER);
   }
 
-  /** Gives up when no place has been sold for a long time. */
+  /**
+   * Waits until the hall is sold out. Gives up if the number of sold seats reaches no new maximum
+   * within {@link #TIMEOUT}.
+   */
   private void sellOut() throws IOException, InterruptedException {
     if (buyers >= BUYERS_FOR_MORE_KILLS) {
       killAndRestart(Role.CATALOG);
@@ -242,7 +258,10 @@ public final class SaleDemo {
     }
   }
 
-  /** Each leader is found first, so that it dies in the middle of the scans. */
+  /**
+   * Scans all tickets for admission, and kills leaders meanwhile. Looks up each leader before it
+   * starts the next batch of scans, so that the kill happens in the middle of that batch.
+   */
   private TicketLedger.Totals admit(Violations violations, long seed)
       throws IOException, InterruptedException {
     List<Role> kills =
@@ -279,7 +298,7 @@ public final class SaleDemo {
 
   private void requireSoldOut(PoolLedger.Totals hall, Violations violations)
       throws InterruptedException {
-    // The catalog's count may lag.
+    // The catalog's count of sold seats may lag behind the feed, so poll until the two agree.
     Deadline deadline = Deadline.in(TIMEOUT);
     long inCatalog = check.sales(0).pool(SaleCrowd.HALL).sold();
     while (inCatalog != hall.sold() && !deadline.passed()) {

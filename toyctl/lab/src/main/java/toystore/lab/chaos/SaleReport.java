@@ -17,10 +17,12 @@ import toystore.sell.draw.DrawCheck;
 /**
  * The result of a {@link SaleDemo}.
  *
- * @param tickets the places of the hall. The units in the samples and in the proof are places too
- * @param openingMs when the sale was to open, in milliseconds since its start
- * @param killsMs when each kill happened, in milliseconds since the start of the sale
- * @param draw what {@code toyctl pool draw} finds in the feed
+ * @param tickets the number of seats in the hall. The samples, and the reserved and sold units in
+ *     {@code proof}, also count seats
+ * @param openingMs the scheduled opening of the sale, in milliseconds since the start of the demo
+ * @param killsMs the time of each kill, in milliseconds since the start of the demo
+ * @param draw the result of checking in the feed that the turns followed the random draw of the
+ *     queue. {@code toyctl pool draw} makes the same check
  */
 public record SaleReport(
     long seed,
@@ -33,7 +35,10 @@ public record SaleReport(
     long openingMs,
     DrawCheck.Report draw)
     implements FaultReport {
-  /** The places and the length of the queue at one moment, as the feed had told them. */
+  /**
+   * The state of the sale at one time, according to the feed: the numbers of reserved, sold and
+   * admitted seats, and the number of waiting checkouts.
+   */
   public record Sample(long ms, long reserved, long sold, long waiting, long admitted) {}
 
   public SaleReport {

@@ -13,9 +13,9 @@ import toystore.internal.stored.order.LoggedOrder;
 
 /**
  * Records each requested purchase and its outcome, and compares these records with the order log
- * (promises P1, P2, P6). The log must contain each acknowledged order once, with the order number
- * that the client received. The log must not contain orders that no client requested, and its order
- * numbers must have no gaps.
+ * (promises P1, P2 and P6 in docs/internals/correctness.md). The order log must contain each
+ * acknowledged order once, with the order number that the client received. It must not contain
+ * orders that no client requested, and its order numbers must have no gaps.
  */
 public final class AcknowledgedOrders {
   private record Requested(String name, int quantity) {}
@@ -49,7 +49,7 @@ public final class AcknowledgedOrders {
     }
   }
 
-  /** Records that a purchase was refused. The purchase must never appear in the log. */
+  /** Records that a purchase was refused. The purchase must never appear in the order log. */
   public void refused(UUID orderId) {
     refused.add(orderId);
   }
@@ -59,7 +59,10 @@ public final class AcknowledgedOrders {
     return acknowledged.size();
   }
 
-  /** Whether two purchases received the same order number, as they do after a loss of orders. */
+  /**
+   * Returns whether two purchases received the same order number. This happens when a store loses
+   * orders and assigns their numbers again.
+   */
   public boolean hasReusedNumber() {
     List<Long> numbers = List.copyOf(acknowledged.values());
     return Set.copyOf(numbers).size() < numbers.size();
@@ -73,8 +76,9 @@ public final class AcknowledgedOrders {
   }
 
   /**
-   * Begins a comparison. The log must contain all purchases that are acknowledged when this method
-   * is called. The caller must not read the rows of the log before this call.
+   * Begins a comparison with the order log. The order log must contain all purchases that are
+   * acknowledged when this method is called. The caller must therefore not read its rows before
+   * this call.
    *
    * @param soleClients whether only the recorded clients buy products in the store; if so, each row
    *     must belong to a recorded purchase
@@ -119,7 +123,10 @@ public final class AcknowledgedOrders {
       this.acknowledged = expected.size();
     }
 
-    /** Expects this order number in the first row, because the earlier orders are archived. */
+    /**
+     * Sets the order number that the first row must have. It is above 0 if earlier orders have been
+     * archived.
+     */
     public void beginAt(long number) {
       next = number;
     }
@@ -155,7 +162,8 @@ public final class AcknowledgedOrders {
       }
       Requested request = requested.get(row.orderId());
       if (request == null) {
-        // A CheckoutLedger checks the orders of checkouts.
+        // An order that came from a checkout is not reported here, because a CheckoutLedger checks
+        // it.
         return soleClients && !CheckoutIds.isFromJournal(row.holdId())
             ? " is in the log although no client requested it"
             : null;

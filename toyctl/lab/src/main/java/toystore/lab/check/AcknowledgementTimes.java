@@ -24,7 +24,7 @@ public final class AcknowledgementTimes {
     add(beginNanos, System.nanoTime());
   }
 
-  /** Records a purchase. No earlier call may have had a later end. */
+  /** Records a purchase with the given times. Calls must come in the order of {@code endNanos}. */
   public synchronized void add(long beginNanos, long endNanos) {
     if (count == ends.length) {
       ends = Arrays.copyOf(ends, 2 * count);

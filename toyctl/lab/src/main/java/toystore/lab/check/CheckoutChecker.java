@@ -21,11 +21,17 @@ import toystore.protocol.api.Product;
 import toystore.toyctl.cluster.ErrorText;
 
 /**
- * Runs shoppers, and follows the feed for a {@link CheckoutLedger} while nodes fail. At the end,
- * every front end must give the sequence that was read on the way (promise P11).
+ * Runs simulated shoppers while nodes fail. Meanwhile it reads the feed, and passes the events to a
+ * {@link CheckoutLedger}, which compares them with the answers that the shoppers received.
+ *
+ * <p>At the end, it reads the feed again from every front end. Each front end must return the same
+ * sequence of events that was read during the run (promise P11 in docs/internals/correctness.md).
  */
 public final class CheckoutChecker implements AutoCloseable {
-  /** Longer than any fault. */
+  /**
+   * The time limit for a call to the store, including its retries. It is longer than any injected
+   * fault lasts.
+   */
   static final Duration PATIENCE = Duration.ofMinutes(3);
 
   private static final int CUSTOMERS_AT_ONCE = 4;
@@ -46,19 +52,22 @@ public final class CheckoutChecker implements AutoCloseable {
   private volatile boolean shopping = true;
   private volatile boolean following = true;
 
-  /** What one thread does. */
+  /** The work that the thread of one shopper does. */
   @FunctionalInterface
   public interface Errand {
     void run(Shopper shopper) throws InterruptedException;
   }
 
-  /** Begins to follow the feed of a store. */
+  /** Starts a thread that reads the new events of the store's feed. */
   public CheckoutChecker(List<String> frontEnds, Violations violations)
       throws InterruptedException {
     this(frontEnds, violations, _ -> {});
   }
 
-  /** Begins to follow the feed, and passes each event to a reader. */
+  /**
+   * Starts a thread that reads the new events of the store's feed, and also passes each event to
+   * {@code reader}.
+   */
   public CheckoutChecker(List<String> frontEnds, Violations violations, Consumer<FeedEvent> reader)
       throws InterruptedException {
     this.reader = reader;
@@ -75,12 +84,15 @@ public final class CheckoutChecker implements AutoCloseable {
     this.feedThread = thread(0, _ -> follow());
   }
 
-  /** A client that prefers one of the front ends. */
+  /** Returns the sales API of the client that {@link #store(int)} returns. */
   public Sales sales(int number) {
     return store(number).sales();
   }
 
-  /** The client to which {@link #sales} belongs. */
+  /**
+   * Returns a client that prefers the front end with the index {@code number}, modulo the number of
+   * front ends.
+   */
   public ToyStore store(int number) {
     return store(number, PATIENCE);
   }
@@ -89,7 +101,10 @@ public final class CheckoutChecker implements AutoCloseable {
     return new ToyStore(transport(number), patience, true);
   }
 
-  /** Like {@link #sales}, for single attempts. */
+  /**
+   * Returns a low-level transport, with which the caller can send single attempts. It prefers the
+   * same front end as {@link #store(int)}.
+   */
   Transport transport(int number) {
     return new Transport(http, frontEnds, number % frontEnds.size());
   }
@@ -118,8 +133,11 @@ public final class CheckoutChecker implements AutoCloseable {
   }
 
   /**
-   * Starts shoppers that fill random baskets until {@link #finish}. They share their customers.
-   * They read each checkout after its creation and after its end, at the front ends in turn.
+   * Starts shoppers that check out random baskets until {@link #finish} is called. Several shoppers
+   * use the same customer names at the same time.
+   *
+   * <p>A shopper reads each checkout back after creating it and again after ending it, to detect
+   * stale reads. Successive checkouts are read at different front ends, in rotation.
    */
   public void startRandom(int count, List<String> products, long seed) {
     String run = UUID.randomUUID().toString().substring(0, 8);
@@ -165,7 +183,7 @@ public final class CheckoutChecker implements AutoCloseable {
     catchUp();
   }
 
-  /** Checks all events that the feed has by now. */
+  /** Reads and checks events until the end of the feed is reached. */
   public void catchUp() throws InterruptedException {
     int turn = 0;
     while (readPage(turn) > 0) {
@@ -173,7 +191,7 @@ public final class CheckoutChecker implements AutoCloseable {
     }
   }
 
-  /** Checks the next events, and returns their number. */
+  /** Reads and checks the next page of the feed, and returns the number of its events. */
   private int readPage(int turn) throws InterruptedException {
     reading.lockInterruptibly();
     try {
@@ -190,14 +208,14 @@ public final class CheckoutChecker implements AutoCloseable {
     }
   }
 
-  /** Waits until all shoppers so far have ended. */
+  /** Waits until all shoppers that have been started have ended. */
   public void awaitShoppers() throws InterruptedException {
     for (Thread shopper : shoppers) {
       shopper.join();
     }
   }
 
-  /** Lets the shoppers end, and makes the final checks. */
+  /** Tells the shoppers to stop, waits for them, and makes the final checks. */
   public CheckoutLedger.Totals finish() throws InterruptedException {
     shopping = false;
     awaitShoppers();

@@ -20,23 +20,41 @@ import toystore.protocol.api.Order;
 import toystore.protocol.api.Refund;
 
 /**
- * Compares what shoppers were told with the feed (promises P9 and P10). It passes over the events
- * of other clients. Each basket has a reference of its own, and each cancellation a reason of its
- * own.
+ * Compares the answers that shoppers received with the events of the feed. It checks that a
+ * checkout gets all its lines or none, that no customer exceeds a limit, and that each checkout has
+ * one final outcome (promises P9 and P10 in docs/internals/correctness.md).
+ *
+ * <p>The ledger ignores the events of other clients. It identifies a basket by its reference and a
+ * cancellation by its reason, so each reference and each reason must be unique.
  */
 public final class CheckoutLedger {
-  /** Two clocks that count whole milliseconds measure one deadline. */
+  /**
+   * The tolerance of the check that a checkout does not expire before its deadline. The deadline is
+   * measured with two clocks that count whole milliseconds, so rounding can make an expiry appear
+   * slightly early.
+   */
   private static final long ROUNDING_NANOS = 5_000_000;
 
-  /** The time of an event is read a moment after the log's time, and by whoever leads. */
+  /**
+   * The tolerance of the check that a checkout does not expire too soon after its turn. The store
+   * measures deadlines with the clock of the order log. An event's time instead comes from the wall
+   * clock of the current leader, which reads it slightly later.
+   */
   private static final long TURN_TOLERANCE_MS = 1_000;
 
-  /** One basket: what was asked and told, and its state in the feed. */
+  /**
+   * The record of one basket: the request, the answers that its shopper received, and its state in
+   * the feed.
+   */
   private static final class Entry {
     final Basket basket;
     long deadlineNanos;
 
-    /** The time of its turn in the full feed plus its duration. No extension shortens that. */
+    /**
+     * The earliest time at which a checkout that has waited in a queue may expire, in epoch
+     * milliseconds. This is the time of its turn in the feed plus the duration of its reservation.
+     * An extension never makes the expiry earlier.
+     */
     long turnEndsMs;
 
     /** The units whose cancellation the store has acknowledged. */
@@ -59,11 +77,11 @@ public final class CheckoutLedger {
   }
 
   /**
-   * What the feed says about the baskets of this ledger.
+   * The totals of the feed's events for the baskets of this ledger.
    *
    * @param events the number of events of each type
-   * @param confirmedLate the checkouts that were confirmed after they had expired
-   * @param sold the ordered units, less those that cancellations have returned
+   * @param confirmedLate the number of checkouts that were confirmed after they had expired
+   * @param sold the ordered units, less the units that cancellations have returned
    * @param mostPerCustomer the most units of one product that a customer has ever had
    */
   public record Totals(
@@ -106,18 +124,26 @@ public final class CheckoutLedger {
   private long sold;
   private long mostPerCustomer;
 
-  /** Takes the limit of each product that has one. */
+  /**
+   * Creates an empty ledger.
+   *
+   * @param limits the most units that one customer may have, by product name. Products without a
+   *     limit are absent
+   */
   public CheckoutLedger(Violations violations, Map<String, Long> limits) {
     this.violations = violations;
     this.limits = Map.copyOf(limits);
   }
 
-  /** Notes a basket before it is sent. */
+  /** Records a basket. The shopper calls this method before it sends the basket. */
   synchronized void requested(Basket basket) {
     baskets.put(basket.reference(), new Entry(basket));
   }
 
-  /** Notes that the only request for a basket was refused. The feed must never show it. */
+  /**
+   * Records that the store refused a basket that was sent only once. The feed must never contain a
+   * checkout for this basket.
+   */
   synchronized void refused(Basket basket) {
     requireNonNull(baskets.get(basket.reference())).refused = true;
   }
@@ -126,7 +152,7 @@ public final class CheckoutLedger {
     return requireNonNull(baskets.get(checkout.reference()));
   }
 
-  /** Notes a successful answer. */
+  /** Records the checkout that the store returned in a successful answer. */
   synchronized void told(Checkout checkout) {
     Entry entry = entry(checkout);
     require(
@@ -140,7 +166,10 @@ public final class CheckoutLedger {
     }
   }
 
-  /** Notes the final outcome that an answer has named. */
+  /**
+   * Records the final state of a checkout, as a successful answer or a refusal reported it. All
+   * answers must report the same final state.
+   */
   synchronized void toldEnd(Checkout checkout, Checkout.State end) {
     Entry entry = entry(checkout);
     require(
@@ -150,25 +179,33 @@ public final class CheckoutLedger {
     entry.told = end;
   }
 
-  /** Notes that a reservation lasts at least until this value of {@link System#nanoTime}. */
+  /**
+   * Records that a reservation was extended. It must last at least until {@code deadlineNanos},
+   * which is a value of {@link System#nanoTime}.
+   */
   synchronized void extended(Checkout checkout, long deadlineNanos) {
     entry(checkout).deadlineNanos = deadlineNanos;
   }
 
-  /** Notes the answer to a cancellation of the first order of a checkout. */
+  /**
+   * Records that the store has acknowledged a cancellation of units of the checkout's first order.
+   */
   synchronized void toldCancelled(Checkout checkout, Refund made) {
     cancellationsTold.add(units(made));
     entry(checkout).cancelled += made.quantity();
   }
 
-  /** Returns the checker for reads that begin after all answers about this checkout so far. */
+  /**
+   * Returns a checker for reads of this checkout that begin after this call. Such reads must
+   * reflect all answers that have been recorded so far.
+   */
   synchronized CheckoutReadChecker readChecker(Checkout checkout) {
     Entry entry = entry(checkout);
     return new CheckoutReadChecker(
         violations, requireNonNull(entry.answer), entry.told, entry.cancelled);
   }
 
-  /** What the answer and the event of a refund have in common. */
+  /** Returns the fields of a refund that must be equal in the answer and in the feed's event. */
   private static Cancellation units(Refund made) {
     return new Cancellation(
         made.orderNumber(), made.quantity(), made.restock(), made.reason(), made.remaining());
@@ -207,7 +244,10 @@ public final class CheckoutLedger {
     events.merge(event.type(), 1L, Long::sum);
   }
 
-  /** The reservation of a checkout that has waited counts from its turn. */
+  /**
+   * Checks that a checkout that has waited in a queue does not expire early. The duration of its
+   * reservation is measured from its turn, and not from its request.
+   */
   private void checkTurn(Checkout now, long timeMs) {
     Entry entry = entry(now);
     if (now.state() == Checkout.State.RESERVED
@@ -215,7 +255,8 @@ public final class CheckoutLedger {
         && entry.inFeed.state() == Checkout.State.WAITING) {
       entry.turnEndsMs = timeMs + entry.duration().toMillis();
     } else if (now.state() == Checkout.State.EXPIRED) {
-      // An entry that stalls on its way to the log is decided later than its time says.
+      // If a log entry is delayed on its way to the order log, the store decides it later than the
+      // event's time says. The current time is an upper bound for the time of that decision.
       long latestMs = Math.max(timeMs, System.currentTimeMillis());
       require(
           latestMs + TURN_TOLERANCE_MS >= entry.turnEndsMs,
@@ -272,7 +313,10 @@ public final class CheckoutLedger {
     }
   }
 
-  /** Compares all answers with the feed, once the shoppers have ended and the feed is read. */
+  /**
+   * Compares all recorded answers with the feed. Call this method after the shoppers have ended and
+   * the feed has been read to its end.
+   */
   synchronized void finish() {
     for (Entry entry : baskets.values()) {
       if (entry.inFeed != null) {

@@ -12,11 +12,13 @@ import toystore.protocol.api.Ticket;
 import toystore.toyctl.cluster.StoreCalls;
 
 /**
- * Checks that reads of a checkout, of its tickets and of its first order show all that the store
- * has told the shopper before. Nobody may change the checkout during these reads.
+ * Detects stale reads of a checkout, of its tickets and of its first order. Each read must reflect
+ * every answer that the shopper has already received. No client may change the checkout during
+ * these reads.
  *
- * @param answer the last successful answer about the checkout
- * @param end the final outcome that an answer has named, or null
+ * @param answer the checkout as the last successful answer returned it
+ * @param end the final state that an answer has reported, or null if no answer has reported a final
+ *     state
  * @param cancelled the units of the first order whose cancellation the store has acknowledged
  */
 record CheckoutReadChecker(
@@ -29,7 +31,10 @@ record CheckoutReadChecker(
     }
   }
 
-  /** Returns null if the replica does not know the checkout, or does not know its confirm. */
+  /**
+   * Runs a read. Returns null if the replica that answers does not have the checkout (status 404),
+   * or does not have it as confirmed (status 409).
+   */
   private static <T> @Nullable T unlessMissing(ToyStore store, StoreCalls.SalesCall<T> read)
       throws InterruptedException {
     try {
@@ -44,7 +49,8 @@ record CheckoutReadChecker(
 
   void checkCheckout(@Nullable Checkout shown) {
     Checkout.State state = shown == null ? null : shown.state();
-    // A reservation can expire without an answer that says so.
+    // A reservation can expire without the shopper being told, so accept the state EXPIRED unless
+    // an answer has reported a final state.
     if (end != null || state != Checkout.State.EXPIRED) {
       compare("the state", state, end == null ? answer.state() : end);
     }

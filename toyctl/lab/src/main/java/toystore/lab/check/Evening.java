@@ -11,9 +11,12 @@ import java.util.concurrent.TimeUnit;
 import toystore.protocol.api.Ticket;
 
 /**
- * Lets the holders of all tickets of a {@link Venue} come to the doors of its hall, also those of
- * cancelled tickets. Every tenth code was stolen and replaced, and its thief comes too. Every third
- * ticket has a copy, which is shown at another door at the same moment.
+ * Simulates the admission to the hall of a {@link Venue} after its sale. Several scanners
+ * concurrently scan all tickets, including the cancelled tickets.
+ *
+ * <p>The simulation includes fraud. Every tenth valid ticket has a stolen code: the code is
+ * replaced, and both the old and the new code are scanned. Every third ticket has a copy, which
+ * another scanner scans at the same time.
  */
 public final class Evening implements AutoCloseable {
   public static final int DOORS = 4;
@@ -26,7 +29,10 @@ public final class Evening implements AutoCloseable {
   private final List<Guest> guests = new ArrayList<>();
   private int validTickets;
 
-  /** The sale has ended, and the ledger has its events. */
+  /**
+   * Connects to the store. The sale must have ended, and the ledger must have received all events
+   * of the sale.
+   */
   public Evening(List<String> frontEnds, TicketLedger ledger, Violations violations)
       throws InterruptedException {
     this.ledger = ledger;
@@ -34,7 +40,7 @@ public final class Evening implements AutoCloseable {
     this.check = new TicketChecker(frontEnds, ledger, violations);
   }
 
-  /** Reads the tickets and replaces the stolen codes. Returns the number of scans to come. */
+  /** Reads the tickets and replaces the stolen codes. Returns the total number of planned scans. */
   public int prepare(long seed) throws InterruptedException {
     List<Ticket> tickets = new ArrayList<>(check.readAll());
     Collections.shuffle(tickets, new Random(seed));
@@ -56,7 +62,11 @@ public final class Evening implements AutoCloseable {
         new ExpectedOrder.Scan(ticket.unit(), code, ledger.venue().hall(), false));
   }
 
-  /** Lets a part of the guests come, counted from 0. Returns while the doors still scan them. */
+  /**
+   * Divides the planned scans into {@code parts} batches, and starts the batch with the zero-based
+   * index {@code part}. Waits for the previous batch first. Returns when a quarter of the batch is
+   * done, while the scanners continue.
+   */
   public void letCome(int part, int parts) throws InterruptedException {
     check.clients().awaitShoppers();
     Queue<Guest> line =
@@ -74,11 +84,14 @@ public final class Evening implements AutoCloseable {
             }
           });
     }
-    // A door that gets no answer reports that itself.
+    // A timeout is ignored here, because a scanner that gets no answer reports a violation itself.
     var _ = underWay.await(CheckoutChecker.PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 
-  /** Waits for the doors. The ledger finds any wrong admission, so their number is enough here. */
+  /**
+   * Waits for the scanners, and checks that there are as many admissions as valid tickets.
+   * Comparing the numbers is enough, because the ledger detects each admission that breaks a rule.
+   */
   public TicketLedger.Totals finish() throws InterruptedException {
     TicketLedger.Totals totals = check.finish();
     if (totals.admitted() != validTickets) {

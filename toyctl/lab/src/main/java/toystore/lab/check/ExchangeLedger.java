@@ -23,15 +23,19 @@ import toystore.protocol.api.Refusal;
 import toystore.protocol.api.TicketEvent;
 
 /**
- * Compares the exchanges of a {@link Venue} in the feed with the rules, and with what clients were
- * told and have seen (promise P16). Its refunds of amounts must be so small that each ticket keeps
- * a value.
+ * Checks the ticket exchanges of a {@link Venue}. After an exchange, the buyer must have the old
+ * tickets or the new tickets, never both or neither (promise P16 in docs/internals/correctness.md).
+ * The ledger compares the exchanges in the feed with the store's rules, and with the answers and
+ * reads of the clients.
+ *
+ * <p>Refunds that only give money back must be so small that no ticket's value falls to zero.
  */
 public final class ExchangeLedger {
   /**
-   * What has become of the exchanges.
+   * The numbers of completed and refused exchanges.
    *
-   * @param inFullHall those that kept a place while none was free and somebody waited
+   * @param inFullHall the number of exchanges in which the buyer kept a seat in the hall while no
+   *     seat was free and other checkouts were waiting
    * @param refusals the number of refused exchanges for each reason
    */
   public record Totals(long exchanged, long inFullHall, Map<String, Long> refusals) {
@@ -44,7 +48,11 @@ public final class ExchangeLedger {
   /** A request for the exchange of one ticket. */
   record Wish(long order, int unit, List<Basket.Line> lines) {}
 
-  /** Three reads in a row: the state of a ticket, its buyer's checkouts, and its state again. */
+  /**
+   * The results of three consecutive reads: whether a ticket is valid, the ids of its buyer's
+   * confirmed checkouts, and again whether the ticket is valid. They reveal whether a reader saw
+   * both the old and the new tickets of an exchange, or neither.
+   */
   record Look(
       long order, int unit, boolean validBefore, List<String> checkouts, boolean validAfter) {}
 
@@ -54,7 +62,9 @@ public final class ExchangeLedger {
   private final Violations violations;
   private final PoolStock stock;
 
-  /** For each order, the cents that each of its valid tickets is worth. */
+  /**
+   * The value of each valid ticket in cents, by order number and then by the ticket's unit number.
+   */
   private final Map<Long, SortedMap<Integer, Long>> values = new HashMap<>();
 
   private final Set<Unit> admitted = new HashSet<>();
@@ -65,7 +75,10 @@ public final class ExchangeLedger {
   private final List<Look> looks = new ArrayList<>();
   private final Map<String, Long> refusals = new TreeMap<>();
 
-  /** The cancellation of an exchange whose checkout must come next. */
+  /**
+   * The cancellation of the old tickets of an exchange that the feed has shown only halfway, or
+   * null. The next event must be the checkout with the new tickets.
+   */
   private @Nullable Refund open;
 
   private boolean wasFull;
@@ -81,12 +94,20 @@ public final class ExchangeLedger {
     told.put(made.checkout().id(), made);
   }
 
-  /** Notes that an attempt got no answer, so that it may take effect at any time. */
+  /**
+   * Records that an attempt of an exchange got no answer. The attempt may still take effect at any
+   * time.
+   */
   synchronized void undecided(Wish wish) {
     undecided.add(wish);
   }
 
-  /** Notes a refusal. The old ticket is of this product. */
+  /**
+   * Records that the store refused an exchange. A refusal because of stock, the queue or a limit is
+   * a violation if the new tickets need no more seats than the old ticket.
+   *
+   * @param product the product of the old ticket
+   */
   synchronized void refused(Wish wish, String product, Refusal.Reason reason) {
     refusals.merge(reason.toString(), 1L, Long::sum);
     Map<String, Long> has = venue.needs(product, 1);
@@ -106,7 +127,7 @@ public final class ExchangeLedger {
     looks.add(look);
   }
 
-  /** Checks the next event. */
+  /** Checks the next event of the feed. */
   synchronized void saw(FeedEvent event) {
     if (open != null
         && !(event.data() instanceof Checkout next && next.id().equals(open.exchangedFor()))) {
@@ -199,9 +220,11 @@ public final class ExchangeLedger {
   }
 
   /**
-   * Makes the last checks, once the buyers have returned all tickets and the feed is read.
+   * Makes the final checks. Call this method after the buyers have returned all tickets and the
+   * feed has been read to its end.
    *
-   * @param takings what the store counts under the label of the exchanges
+   * @param takings the net amount that the store reports for the {@code paid_by} label that all
+   *     exchanges use. It must equal the sum of the price differences of the exchanges
    */
   synchronized void finish(BigDecimal takings) {
     requireNoneOpen();

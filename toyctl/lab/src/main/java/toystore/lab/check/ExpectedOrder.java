@@ -20,15 +20,25 @@ import toystore.protocol.api.Ticket;
 import toystore.protocol.api.TicketEvent;
 
 /**
- * What the store must do with the tickets of one order (promise P14). It shares no code with the
- * store's rules, so that checkers and models can compare the two. It has neither keys nor the
- * limits on units and changes.
+ * A reference model of the tickets of one order. It computes the outcome that the store must give
+ * to each admission, undo, replacement of a code, refund and read (promise P14 in
+ * docs/internals/correctness.md).
+ *
+ * <p>This class shares no code with the store, so that checkers and model tests can compare the
+ * two. It does not model idempotency keys, or the store's limits on the numbers of units and of
+ * changes.
  */
 public final class ExpectedOrder {
-  /** What a client asks. */
+  /** A client's request about the tickets of the order. */
   public sealed interface Request {}
 
-  /** An admission or its undo, with the code that the ticket had after so many replacements. */
+  /**
+   * A request to admit a ticket, or to undo its admission.
+   *
+   * @param replacements which of the ticket's codes is scanned: 0 for the original code, and n for
+   *     the code after the nth replacement
+   * @param at the door, which is the pool at whose entrance the ticket is scanned
+   */
   public record Scan(int unit, int replacements, String at, boolean undo) implements Request {}
 
   public record Replace(int unit) implements Request {}
@@ -37,10 +47,10 @@ public final class ExpectedOrder {
 
   public record Read(int unit) implements Request {}
 
-  /** What a client is told. */
+  /** The store's answer to a request. */
   public sealed interface Outcome {}
 
-  /** An outcome that the feed shows too. */
+  /** An outcome that changes the order, and therefore also appears as an event in the feed. */
   public sealed interface Effect extends Outcome {}
 
   public record Changed(String type, int unit, @Nullable String at, @Nullable Integer places)
@@ -50,7 +60,10 @@ public final class ExpectedOrder {
     }
   }
 
-  /** A cancellation, whose terms name its units and its amount. */
+  /**
+   * A completed refund. Its details always include the cancelled units and the amount, even if the
+   * request left these to the store.
+   */
   public record Refunded(int number, RefundRequest terms) implements Effect {
     public Refunded(Refund made) {
       this(
@@ -84,10 +97,18 @@ public final class ExpectedOrder {
   private BigDecimal moneyLeft;
   private int refunds;
 
-  /** What each ticket is worth, in cents, before the values are cut to the money that is left. */
+  /**
+   * The value of each ticket in cents. The sum can exceed {@code moneyLeft}, the part of the
+   * order's price that has not been refunded. {@link #valueOf} then scales a copy of the values
+   * down.
+   */
   private final long[] values;
 
-  /** A new order, each of whose tickets has these places at each pool where it is valid. */
+  /**
+   * Creates the model of a new order.
+   *
+   * @param places the number of seats that each ticket has at each door where it is valid
+   */
   public ExpectedOrder(int quantity, BigDecimal price, Map<String, Integer> places) {
     this.places = Map.copyOf(places);
     this.units =
@@ -106,7 +127,10 @@ public final class ExpectedOrder {
     values = from.values.clone();
   }
 
-  /** Decides a request with a new key. Only an {@link Effect} changes the order. */
+  /**
+   * Returns the outcome of a request that is not a retry of an earlier request. Changes the order
+   * only if the outcome is an {@link Effect}.
+   */
   public Outcome decide(Request request) {
     return switch (request) {
       case Scan scan -> scan(scan);
@@ -214,7 +238,10 @@ public final class ExpectedOrder {
     return BigDecimal.valueOf(chosen.stream().mapToLong(unit -> now[unit - 1]).sum(), 2);
   }
 
-  /** Takes an equal part from each of the tickets, and the odd cents from the lowest numbers. */
+  /**
+   * Subtracts {@code cents} from the values of the given tickets, in equal parts. If the amount
+   * does not divide evenly, the tickets with the lowest numbers each lose one cent more.
+   */
   private static void lower(long[] values, List<Integer> tickets, long cents) {
     long rest = cents;
     int count = tickets.size();
@@ -229,7 +256,7 @@ public final class ExpectedOrder {
     return amount.movePointRight(2).longValueExact();
   }
 
-  /** Everything that can change. */
+  /** Returns a text that contains all mutable state of the order. */
   @Override
   public String toString() {
     return units + " " + labels + " " + moneyLeft + " " + refunds + " " + Arrays.toString(values);

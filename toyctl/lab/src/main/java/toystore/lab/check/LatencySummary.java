@@ -5,7 +5,9 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
-/** The number, percentiles and maximum of latencies, in milliseconds. */
+/**
+ * A summary of measured latencies: their count, and their percentiles and maximum in milliseconds.
+ */
 public record LatencySummary(long count, double p50, double p90, double p99, double max) {
   /** Collects latencies. Only one thread may use a collector. */
   public static final class Collector {

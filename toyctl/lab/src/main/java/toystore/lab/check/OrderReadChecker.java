@@ -6,9 +6,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import toystore.internal.http.ShortOrder;
 
 /**
- * Checks that an order still exists and is unchanged after a client has observed it (promise P1).
- * This check is equivalent to the linearizability of a register "the order exists", which changes
- * once from no to yes.
+ * Checks that an order still exists and is unchanged after a client has observed it (promise P1 in
+ * docs/internals/correctness.md). This is equivalent to checking the linearizability of a boolean
+ * register "the order exists", which changes once from false to true.
  */
 public final class OrderReadChecker {
   private final Violations violations;
@@ -47,7 +47,10 @@ public final class OrderReadChecker {
     }
   }
 
-  /** The highest number of an observed order. A replica that lags lacks this order. */
+  /**
+   * Returns the highest order number that any client has observed. A read of this order is the most
+   * likely to expose a lagging replica.
+   */
   long newest() {
     return newest.get();
   }

@@ -21,22 +21,28 @@ import toystore.protocol.api.Refund;
 import toystore.protocol.api.Refusal;
 
 /**
- * Follows the sale of a {@link Venue} in the full feed (promises P12 and P13), and tells waiting
- * shoppers of their turns. A {@link CheckoutLedger} checks the steps of each checkout.
+ * Checks the sale of a {@link Venue} against the feed: no pool is oversold, no units are taken
+ * outside the sale's times, and the queue is served in a fair order (promises P12 and P13 in
+ * docs/internals/correctness.md). It also notifies waiting shoppers of their turns. A {@link
+ * CheckoutLedger} checks the state changes of each checkout.
  *
- * <p>A request belongs to the <em>period</em> in which it was sent: the number of closes that were
- * known by then. It may take units only from the opening of that period on. The nodes must run on
- * this machine, because their times are compared with its clock.
+ * <p>A sale can open and close several times. Each close that this ledger records begins a new
+ * <em>period</em>, and the periods are numbered from 0. A request belongs to the period in which it
+ * was sent, and must not take units before the opening of that period.
+ *
+ * <p>The nodes must run on the same machine as this ledger, because it compares the times of their
+ * events with the local clock.
  */
 public final class PoolLedger {
   /**
-   * What the feed says about the pools with a queue.
+   * The totals of the pools that have a queue, according to the feed.
    *
-   * @param drawn the checkouts that took part in a draw
-   * @param entered the checkouts that have waited
-   * @param turns those of them that got their turn
-   * @param waiting those of them that still wait
-   * @param mostPerCustomer the most units of such a pool that a customer has ever had
+   * @param drawn the number of checkouts that took part in a draw, which puts the waiting checkouts
+   *     into a random order at an opening
+   * @param entered the number of checkouts that have entered the queue
+   * @param turns the number of checkouts that have waited and then got their turn
+   * @param waiting the number of checkouts that are still in the queue
+   * @param mostPerCustomer the most units of one pool with a queue that a customer has ever had
    * @param refusals the number of refused baskets for each reason
    */
   public record Totals(
@@ -82,10 +88,13 @@ public final class PoolLedger {
   private static final class Period {
     long opensAtMs = Long.MAX_VALUE;
 
-    /** Units that the hall got while it was not open. */
+    /** The seats that were added to the hall before the opening of this period. */
     long restocked;
 
-    /** When everybody must have left the queue; null until the close. */
+    /**
+     * The deadline by which all checkouts of this period must have left the queue. It is null until
+     * the sale closes.
+     */
     @Nullable Deadline emptyBy;
   }
 
@@ -115,7 +124,7 @@ public final class PoolLedger {
   private long turns;
   private long reserved;
 
-  /** Begins before the first opening. */
+  /** Creates a ledger. The venue's sale must not have opened yet. */
   public PoolLedger(Venue venue, Violations violations) {
     this.venue = venue;
     this.violations = violations;
@@ -131,28 +140,37 @@ public final class PoolLedger {
     return periods.size() - 1;
   }
 
-  /** Notes the next opening before the store hears of it. */
+  /**
+   * Records the time of the next opening. Call this method before sending that time to the store.
+   */
   synchronized void opensAt(long timeMs) {
     periods.getLast().opensAtMs = timeMs;
   }
 
-  /** Notes that a linearizable read has found the sale closed. */
+  /** Records that a linearizable read has found the sale closed, and begins the next period. */
   synchronized void closed() {
     periods.getLast().emptyBy = Deadline.in(CheckoutChecker.PATIENCE);
     periods.add(new Period());
   }
 
-  /** Notes further units of the hall for the next opening. */
+  /**
+   * Records seats that are added to the hall while its sale is closed. They become available at the
+   * next opening.
+   */
   synchronized void restocked(long units) {
     periods.getLast().restocked += units;
   }
 
-  /** Notes a basket before it is sent. */
+  /** Records a basket and its period. Call this method before sending the basket. */
   synchronized void requested(Basket basket) {
     visits.put(basket.reference(), new Visit(period()));
   }
 
-  /** Notes that no confirm of this checkout has been sent yet. */
+  /**
+   * Records the current period as the earliest period of a checkout's payment. Call this method
+   * before sending the first confirm. If the checkout expires and a late confirm takes its units
+   * again, that confirm is checked against the opening of this period.
+   */
   synchronized void unpaid(Checkout checkout) {
     visit(checkout).periodOfPayment = period();
   }
@@ -161,7 +179,11 @@ public final class PoolLedger {
     refusals.merge(reason.toString(), 1L, Long::sum);
   }
 
-  /** Notes an answer about a checkout. Its requests must be sent one after the other. */
+  /**
+   * Checks the queue position in an answer about a waiting checkout. The checkout must have no
+   * position before the opening, and the number of checkouts ahead of it must never grow. The
+   * requests about one checkout must be sent one after the other.
+   */
   synchronized void told(Checkout checkout) {
     if (checkout.state() == Checkout.State.WAITING) {
       Visit visit = visit(checkout);
@@ -177,18 +199,28 @@ public final class PoolLedger {
     }
   }
 
-  /** Notes the answer to a purchase that was sent in this period. */
+  /**
+   * Records an acknowledged purchase, and checks that the sale has opened in the purchase's period.
+   *
+   * @param period the period in which the purchase was sent
+   */
   synchronized void bought(long order, Basket.Line line, int period) {
     purchases.put(order, line);
     requireOpen("order " + order, period, System.currentTimeMillis());
   }
 
-  /** Completes with a checkout as it is when it waits no more. */
+  /**
+   * Returns a future that completes when the feed shows that the checkout has left the queue. Its
+   * value is the checkout in its new state.
+   */
   synchronized CompletableFuture<Checkout> afterWaiting(Checkout checkout) {
     return visit(checkout).afterWaiting;
   }
 
-  /** Whether the sale for which a checkout waits has been closed for too long. */
+  /**
+   * Returns whether the sale of the checkout's period closed so long ago that the checkout should
+   * have left the queue.
+   */
   synchronized boolean isOverdue(Checkout checkout) {
     Deadline emptyBy = periods.get(visit(checkout).period).emptyBy;
     return emptyBy != null && emptyBy.passed();
@@ -198,7 +230,7 @@ public final class PoolLedger {
     return requireNonNull(visits.get(checkout.reference()));
   }
 
-  /** Checks the next event of the full feed. */
+  /** Checks the next event of the feed. */
   public synchronized void saw(FeedEvent event) {
     switch (event.data()) {
       case Draw draw when draw.name().equals(venue.hall()) -> drawn(draw, timeMs(event));
@@ -207,7 +239,8 @@ public final class PoolLedger {
       case Order order when venue.tickets().containsKey(order.name()) -> {
         orders.put(order.number(), new Basket.Line(order.name(), order.quantity()));
         if (order.checkout() == null) {
-          // Only the answer tells in which period a purchase was sent.
+          // The event does not show in which period a purchase was sent, so check it against period
+          // 0. The method bought() checks the real period when the answer arrives.
           take(
               "order " + order.number(),
               null,
@@ -291,7 +324,10 @@ public final class PoolLedger {
     }
   }
 
-  /** Compares the answers to purchases with the feed, once the feed is read. */
+  /**
+   * Checks that the feed contains each acknowledged purchase, and returns the totals. Call this
+   * method after the feed has been read to its end.
+   */
   public synchronized Totals finish() {
     purchases.forEach((number, line) -> {
       if (!line.equals(orders.get(number))) {

@@ -7,12 +7,20 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Counts the units of a {@link Venue} along the feed, and finds too many (promise P12). */
+/**
+ * Tracks how many units of each product and pool of a {@link Venue} are taken, as the events of the
+ * feed arrive. Reports a violation if a product or pool is oversold, or if a customer exceeds a
+ * limit (promise P12 in docs/internals/correctness.md).
+ */
 final class PoolStock {
   private static final class Units {
     long now;
 
-    /** Never falls. A decision that was made earlier than it was logged has seen no more. */
+    /**
+     * The total of all units that were ever taken; returns do not reduce it. The store may make a
+     * decision some time before it logs that decision. This total is an upper bound for the taken
+     * units that the store saw at that earlier time.
+     */
     long ever;
 
     void add(long units) {
@@ -72,10 +80,15 @@ final class PoolStock {
   }
 
   /**
-   * Whether a waiting checkout could certainly have been filled when the store chose another
-   * basket. The store may have chosen before any of the returns that precede this choice in the
-   * feed. So only the units that were never taken count as free, or those that the other basket
-   * got.
+   * Returns whether the store could certainly have filled a waiting checkout when it served another
+   * basket instead.
+   *
+   * <p>The store may have made its choice before it saw the returned units that precede this choice
+   * in the feed. So this method ignores returns. It treats as free only the units that were never
+   * taken, or the units that the other basket got if those are more.
+   *
+   * @param needs the units of each product and pool that the waiting checkout needs
+   * @param chosen the units of each product and pool that the other basket got
    */
   boolean surelyFits(Map<String, Long> needs, String customer, Map<String, Long> chosen) {
     return needs.entrySet().stream()

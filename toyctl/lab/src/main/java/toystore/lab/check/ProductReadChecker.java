@@ -6,9 +6,9 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Checks, from the answers that clients receive, that reads of products are linearizable (promise
- * P5). A product is a register whose version only increases. It is therefore sufficient to check
- * two conditions. A request that begins after a client has observed a version must not return an
- * older version. All reads of one version must return the same quantity.
+ * P5 in docs/internals/correctness.md). A product is a register whose version only increases. It is
+ * therefore sufficient to check two conditions. A request that begins after a client has observed a
+ * version must not return an older version. All reads of one version must return the same quantity.
  *
  * <p>Before a client sends a request, the client asks this checker for the floor (the newest
  * version that any client has observed). After the response, the client reports the version and the

@@ -17,17 +17,25 @@ import toystore.protocol.api.SaleState;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
-/** Sets up a {@link Venue}, opens and closes its sale, and tells a ledger. */
+/**
+ * Acts as the seller of a {@link Venue}. It creates the pools and products in the store, opens and
+ * closes their sale, and records these steps in a {@link PoolLedger}.
+ */
 public record Promoter(ToyStore store, PoolLedger ledger) {
   /**
-   * The opening until {@link #openIn} sets the real one. So no pause of the store can make a sale
-   * begin open, without a draw.
+   * A placeholder for the opening time, until {@link #openIn} sets the real time. It is so far in
+   * the future that it cannot pass during the setup, however long the store pauses. Otherwise the
+   * sale could be open from the start, and its queue would get no draw (the random ordering of the
+   * waiting checkouts at the opening).
    */
   private static final Instant SOME_DAY = Instant.parse("9000-01-01T00:00:00Z");
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-  /** Adds the pools and the products. Checkouts can wait from now on. */
+  /**
+   * Adds the pools and the products, and gives the hall a queue. Checkouts can then enter the
+   * queue, but the sale is not open yet.
+   */
   public void announce() throws InterruptedException {
     add();
     openAt(SOME_DAY);
@@ -39,7 +47,10 @@ public record Promoter(ToyStore store, PoolLedger ledger) {
     send(List.of(ProductChange.set(venue.hall()).withQueue(true).withPace(venue.pace())));
   }
 
-  /** Adds the pools and the products, which are for sale at once. */
+  /**
+   * Adds the pools and the products without sale times or a queue, so that they are for sale at
+   * once.
+   */
   void add() throws InterruptedException {
     Venue venue = ledger.venue();
     List<ProductChange> changes = new ArrayList<>();
@@ -56,14 +67,14 @@ public record Promoter(ToyStore store, PoolLedger ledger) {
     send(changes);
   }
 
-  /** Announces another opening of a closed sale, with more places. */
+  /** Prepares a closed sale for another opening, and adds the given number of seats to the hall. */
   void announceAgain(int places) throws InterruptedException {
     ledger.restocked(places);
     send(List.of(ProductChange.restock(ledger.venue().hall(), places)));
     openAt(SOME_DAY);
   }
 
-  /** Sets the opening, and returns it. */
+  /** Schedules the sale to open after the given delay, and returns the opening time. */
   public Instant openIn(Duration time) throws InterruptedException {
     Instant opening = Instant.now().plus(time).truncatedTo(ChronoUnit.MILLIS);
     ledger.opensAt(opening.toEpochMilli());
@@ -71,18 +82,18 @@ public record Promoter(ToyStore store, PoolLedger ledger) {
     return opening;
   }
 
-  /** Waits until the feed has the draw of the last opening. */
+  /** Waits until the feed contains the draw that ordered the queue at the latest opening. */
   public void awaitDraw() throws InterruptedException {
     await("has had no draw", () -> ledger.totals().draws() > ledger.period());
   }
 
-  /** Sets the close. */
+  /** Schedules the sale to close after the given delay. */
   public void closeIn(Duration time) throws InterruptedException {
     Instant close = Instant.now().plus(time);
     set(change -> change.closingAt(close));
   }
 
-  /** Waits until the store has logged the close. */
+  /** Waits until the store reports the sale as closed, and then records the close in the ledger. */
   public void awaitClose() throws InterruptedException {
 
     await(
@@ -114,7 +125,9 @@ public record Promoter(ToyStore store, PoolLedger ledger) {
     set(change -> change.openingAt(opening).withoutClose());
   }
 
-  /** Gives these times to the hall, and to the products outside it. */
+  /**
+   * Applies a change of the sale times to the hall, and to each product that does not use the hall.
+   */
   private void set(UnaryOperator<ProductChange> times) throws InterruptedException {
     send(
         Stream.concat(Stream.of(ledger.venue().hall()), ledger.venue().outsideHall().stream())

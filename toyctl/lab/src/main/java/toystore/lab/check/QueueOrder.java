@@ -12,8 +12,12 @@ import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Draw;
 
 /**
- * Derives the order of one queue from the feed, and finds whoever passes another (promise P13). A
- * <em>period</em> lasts from one close of the sale to the next one, and has one draw.
+ * Derives the order of one queue from the feed, and reports each basket that is served ahead of a
+ * waiting checkout that should have come first (promise P13 in docs/internals/correctness.md).
+ *
+ * <p>A sale can open and close several times. A <em>period</em> lasts from one close to the next,
+ * and the periods are numbered from 0. Each period has one <em>draw</em>, which puts the waiting
+ * checkouts into a random order at the opening.
  */
 final class QueueOrder {
   /** A checkout that waits, with the period in which it was requested. */
@@ -45,7 +49,9 @@ final class QueueOrder {
   }
 
   void drawn(Draw draw) {
-    // One from an earlier period may have a place already.
+    // The draw must include every checkout that was requested in the draw's period or later. It
+    // need not include a checkout of an earlier period, which may have a position from an earlier
+    // draw.
     long early = waiters.values().stream().filter(waiter -> waiter.period() >= draws).count();
     if (draw.entries() < early || draw.entries() > waiters.size()) {
       violations.add(
@@ -67,9 +73,11 @@ final class QueueOrder {
   }
 
   /**
-   * Checks that nobody was ahead of a basket that is about to take its units.
+   * Checks a basket that is about to take its units. The draw of its period must have happened, and
+   * no checkout ahead of it in the queue may be one that the store could certainly have filled.
    *
-   * @param id of the checkout, or null for a purchase. One that does not wait comes last
+   * @param id the id of the basket's checkout, or null for a purchase. A basket that is not in the
+   *     queue is treated as being behind all waiting checkouts
    */
   void served(String who, @Nullable String id, Map<String, Long> needs, int period) {
     if (draws <= period) {
@@ -77,7 +85,9 @@ final class QueueOrder {
     }
     waiters.values().stream()
         .takeWhile(ahead -> !ahead.id().equals(id))
-        // The others await their draw, or their end after a close.
+        // Only checkouts of the latest draw's period can be served. Checkouts of a later period
+        // wait for their draw, and those of an earlier period wait for the store to end them after
+        // the close.
         .filter(ahead -> ahead.period() == draws - 1)
         .filter(ahead -> stock.surelyFits(ahead.needs(), ahead.customer(), needs))
         .findFirst()

@@ -15,8 +15,11 @@ import toystore.protocol.api.RefundRequest;
 import toystore.toyctl.cluster.ParallelTasks;
 
 /**
- * Buys one order after the other while nodes fail, and lets admissions, undos, replacements and
- * refunds race for its tickets. Some requests are given up early, and some successes are repeated.
+ * Generates random ticket requests for a {@link TicketChecker} while nodes fail. Each simulated
+ * buyer places one order after the other. For each order, three scanners concurrently send
+ * admissions, undos, replacements of codes and refunds for the same ticket. Some requests have a
+ * very short time limit, so their outcome stays unknown. Some successful requests are repeated with
+ * the same key.
  */
 public final class RandomDoors implements AutoCloseable {
   private static final long PLENTY = 1_000_000_000;
@@ -24,7 +27,10 @@ public final class RandomDoors implements AutoCloseable {
   private static final List<Integer> DOORS = List.of(0, 1, 2);
   private static final List<String> PLACES = List.of("Friday", "Saturday", "Poster");
 
-  /** A poster takes no units of a pool, so it is picked up at its own product. */
+  /**
+   * The pools and products of the test. The product "Poster" uses no pool, so its door (the name
+   * under which its tickets are scanned) is the product itself.
+   */
   private static final Venue VENUE =
       new Venue(
           "Friday",
@@ -41,12 +47,15 @@ public final class RandomDoors implements AutoCloseable {
   private final AtomicInteger orders = new AtomicInteger();
   private volatile int lastOrder = Integer.MAX_VALUE;
 
-  /** Prepares the checks of a store. */
+  /**
+   * Connects to the store and begins to read its feed. No buyer runs until {@link #start} is
+   * called.
+   */
   public RandomDoors(List<String> frontEnds, Violations violations) throws InterruptedException {
     this.check = new TicketChecker(frontEnds, new TicketLedger(VENUE, violations), violations);
   }
 
-  /** Adds the products, and starts buyers, each of whom keeps three doors busy. */
+  /** Adds the products, and starts the buyers. Each buyer sends three requests at a time. */
   public void start(int buyers, long seed) throws InterruptedException {
     new Promoter(check.clients().store(0), new PoolLedger(VENUE, new Violations())).add();
     Random seeds = new Random(seed);
@@ -80,8 +89,8 @@ public final class RandomDoors implements AutoCloseable {
                 ? new ExpectedOrder.Replace(unit)
                 : request(unit, check.replacements(order, unit), at, random));
       }
-      // Only the first door replaces codes, and only the last one gives up. Their front ends
-      // rotate.
+      // Only the first scanner replaces codes, and only the last scanner has a short time limit.
+      // The scanners move on to the next front end in each race.
       Duration patience = Duration.ofMillis(1L << random.nextInt(10));
       int first = race;
       ParallelTasks.forEach(
@@ -126,7 +135,10 @@ public final class RandomDoors implements AutoCloseable {
     return choices.get(random.nextInt(choices.size()));
   }
 
-  /** Lets the buyers end when they have had at least so many orders, and makes all checks. */
+  /**
+   * Waits for the buyers, and makes all checks. The buyers stop as soon as they have together used
+   * at least {@code leastOrders} orders.
+   */
   public TicketLedger.Totals finish(int leastOrders) throws InterruptedException {
     lastOrder = leastOrders;
     return check.finish();

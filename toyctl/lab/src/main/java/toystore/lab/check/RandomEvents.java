@@ -18,8 +18,9 @@ import toystore.protocol.api.Checkout;
 import toystore.toyctl.cluster.ErrorText;
 
 /**
- * Sells one small event after the other while nodes fail. Each opens twice, with a draw each time.
- * Each has its own pools and ledgers, so the memory does not grow with the length of the run.
+ * Runs the ticket sales of small shows, one after the other, while nodes fail. Each sale opens
+ * twice, and at each opening a draw puts the waiting checkouts into a random order. Each sale has
+ * its own pools and ledgers, so memory use does not grow with the length of the run.
  */
 public final class RandomEvents implements AutoCloseable {
   private static final int PLACES = 40;
@@ -30,14 +31,17 @@ public final class RandomEvents implements AutoCloseable {
   private final Violations violations;
   private final Random random;
 
-  /** No further visitors come while the store does not answer, so none misses the sale. */
+  /**
+   * Limits the number of visitors whose first request is unanswered. New visitors are held back
+   * while the store is down, so that they do not miss the sale by arriving during the outage.
+   */
   private final Semaphore unanswered = new Semaphore(4);
 
   private final Thread thread = Thread.ofVirtual().name("events").unstarted(this::run);
   private volatile boolean selling = true;
   private volatile PoolLedger.Totals totals = PoolLedger.Totals.NONE;
 
-  /** Begins with the first event. */
+  /** Starts a thread that runs sales until {@link #finish} is called. */
   public RandomEvents(List<String> frontEnds, Violations violations, long seed) {
     this.frontEnds = List.copyOf(frontEnds);
     this.violations = violations;
@@ -58,7 +62,10 @@ public final class RandomEvents implements AutoCloseable {
     }
   }
 
-  /** A hall with a queue, and a bus without one. A trip takes a place in both. */
+  /**
+   * Returns a venue with two pools: a hall with a queue, and a bus without a queue. The product
+   * "Trip" takes a seat in both pools.
+   */
   private Venue venue(String suffix) {
     String hall = "Hall" + suffix;
     String bus = "Bus" + suffix;
@@ -92,7 +99,10 @@ public final class RandomEvents implements AutoCloseable {
     }
   }
 
-  /** Visitors come before, during and after both the opening and the close. */
+  /**
+   * Opens the sale and closes it again. Starts visitors before, during and after both the opening
+   * and the close.
+   */
   private void openAndClose(CheckoutChecker check, Promoter promoter) throws InterruptedException {
     PoolLedger ledger = promoter.ledger();
     Queue<Checkout> abandoned = new ConcurrentLinkedQueue<>();
@@ -140,7 +150,10 @@ public final class RandomEvents implements AutoCloseable {
     }
   }
 
-  /** Sends a random request. Returns null after a purchase or a refusal. */
+  /**
+   * Sends a random purchase or checkout. Returns the checkout, or null if the request was a
+   * purchase or was refused.
+   */
   private static @Nullable Checkout arrive(Visitor visitor, Transport store, Random random)
       throws InterruptedException {
     Venue venue = visitor.ledger().venue();
@@ -169,7 +182,10 @@ public final class RandomEvents implements AutoCloseable {
     return visitor.enter(waits ? basket.waiting() : basket);
   }
 
-  /** Returns the reserved checkout, or null if the visitor has left or the sale has closed. */
+  /**
+   * Waits for the turn of a checkout, but sometimes leaves the queue at random. Returns the
+   * reserved checkout, or null if the visitor has left or the sale has closed.
+   */
   private static @Nullable Checkout stayOrLeave(Visitor visitor, Checkout checkout, Random random)
       throws InterruptedException {
     for (int looks = 0; looks < 4; looks++) {
@@ -186,7 +202,10 @@ public final class RandomEvents implements AutoCloseable {
     return visitor.awaitTurn(checkout);
   }
 
-  /** Hurries the present sale to its close, and returns the sums of all events. */
+  /**
+   * Runs the rest of the current sale without pauses between visitors, and returns the totals of
+   * all sales.
+   */
   public PoolLedger.Totals finish() throws InterruptedException {
     selling = false;
     thread.join();

@@ -27,8 +27,11 @@ import toystore.protocol.api.Ticket;
 import toystore.toyctl.cluster.ParallelTasks;
 
 /**
- * Keeps a small hall full while nodes fail, for an {@link ExchangeLedger}. Each buyer waits in its
- * queue, lets exchanges race with scans, refunds and each other, and then returns all tickets.
+ * Generates random ticket exchanges while nodes fail, and reports them to an {@link
+ * ExchangeLedger}. The hall is so small that the buyers keep it full.
+ *
+ * <p>Each buyer waits in the hall's queue and buys tickets. The buyer then sends exchanges that
+ * race with scans, refunds and other exchanges, and finally returns all tickets.
  */
 public final class RandomExchanges implements AutoCloseable {
   private static final long PLENTY = 1_000_000_000;
@@ -56,7 +59,7 @@ public final class RandomExchanges implements AutoCloseable {
   private final Map<Long, String> proofs = new ConcurrentHashMap<>();
   private volatile boolean running = true;
 
-  /** Adds the hall, and starts the buyers. */
+  /** Adds the pools and the products to the store, and starts the buyers. */
   public RandomExchanges(List<String> frontEnds, Violations violations, long seed)
       throws InterruptedException {
     ledger = new ExchangeLedger(VENUE, violations);
@@ -83,7 +86,8 @@ public final class RandomExchanges implements AutoCloseable {
     while (sales.awaitTurn(id, Duration.ofSeconds(2)).state() == Checkout.State.WAITING
         && !turn.passed()) {
       if (violations.count() > 0) {
-        // A buyer who has failed returns no tickets.
+        // Leave the queue after a violation. A buyer whose thread has failed never returns its
+        // tickets, so the turn might never come.
         sales.release(id);
         return;
       }
@@ -102,7 +106,10 @@ public final class RandomExchanges implements AutoCloseable {
     }
   }
 
-  /** An exchange, a rival and a reader begin within a few milliseconds, at any front ends. */
+  /**
+   * Runs three concurrent tasks on one ticket: an exchange, a competing request, and a sequence of
+   * reads. They begin within 30 ms of each other, each at a random front end.
+   */
   private void race(String buyer, Ticket ticket, Random random) throws InterruptedException {
     long[] seeds = random.longs(3).toArray();
     var _ =
@@ -145,7 +152,11 @@ public final class RandomExchanges implements AutoCloseable {
     }
   }
 
-  /** Some requests are given up early and then repeated, as are some successes. */
+  /**
+   * Tries to exchange the ticket for a random product, and records the outcome. One in four
+   * exchanges is first sent with a very short time limit. It is then repeated with the same key,
+   * whether the first attempt timed out or not.
+   */
   private void exchange(Sales sales, Ticket ticket, Random random) throws InterruptedException {
     String product = RandomDoors.any(List.copyOf(VENUE.tickets().keySet()), random);
     Basket.Line line = new Basket.Line(product, random.nextInt(6) == 0 ? 2 : 1);
@@ -207,7 +218,11 @@ public final class RandomExchanges implements AutoCloseable {
     return all.stream().map(Checkout::id).toList();
   }
 
-  /** Reads again if an exchange that was given up has taken effect meanwhile. */
+  /**
+   * Returns the buyer's valid tickets. An exchange that timed out earlier can take effect between
+   * the reads, and its new tickets would then be missed. So if no ticket is valid and the buyer's
+   * checkouts have changed, this method reads again.
+   */
   private List<Ticket> validTickets(Sales sales, String buyer) throws InterruptedException {
     List<String> ids = checkouts(sales, buyer);
     List<Ticket> valid = new ArrayList<>();
@@ -227,12 +242,14 @@ public final class RandomExchanges implements AutoCloseable {
     return UUID.randomUUID().toString();
   }
 
-  /** What the feed has shown so far. */
+  /** Returns the numbers of completed and refused exchanges so far. */
   public ExchangeLedger.Totals totals() {
     return ledger.totals();
   }
 
-  /** Lets the buyers end their visits, and makes all checks. */
+  /**
+   * Tells the buyers to stop, waits until they have returned their tickets, and makes all checks.
+   */
   public ExchangeLedger.Totals finish() throws InterruptedException {
     running = false;
     clients.awaitShoppers();

@@ -18,18 +18,25 @@ import toystore.protocol.api.Refusal;
 import toystore.toyctl.cluster.ParallelTasks;
 import toystore.toyctl.cluster.StoreCalls;
 
-/** Takes one basket from its reservation to its end, and tells a ledger every answer. */
+/**
+ * A simulated buyer who takes a basket from its reservation to its final state, and records every
+ * answer of the store in a {@link CheckoutLedger}.
+ */
 public record Shopper(Sales sales, CheckoutLedger ledger) {
   /**
-   * After this time, the client repeats a request at another front end. A refusal there says
-   * nothing about the first request, which may still be in progress.
+   * The time after which the client library gives up an attempt and repeats the request at another
+   * front end. A refusal that arrives after this time is not conclusive, because the first attempt
+   * may still be in progress and take effect.
    */
   static final Duration FIRST_REQUEST = Duration.ofSeconds(3);
 
   /** What a shopper does with a reservation. */
   public enum Fate {
     PAYS,
-    /** The payment arrives around the deadline, and asks to retry. */
+    /**
+     * The shopper confirms at about the time when the reservation expires, and asks the store to
+     * take the units again if it has expired.
+     */
     PAYS_LATE,
     EXTENDS_AND_PAYS,
     IS_REFUNDED,
@@ -43,7 +50,10 @@ public record Shopper(Sales sales, CheckoutLedger ledger) {
     }
   }
 
-  /** Returns null if the store refuses the basket, whose reference is also its key. */
+  /**
+   * Creates a checkout for the basket, with the basket's reference as the idempotency key. Returns
+   * null if the store refuses the basket.
+   */
   public @Nullable Checkout reserve(Basket basket, Consumer<Refusal.Reason> onRefusal)
       throws InterruptedException {
     ledger.requested(basket);
@@ -62,9 +72,9 @@ public record Shopper(Sales sales, CheckoutLedger ledger) {
   }
 
   /**
-   * Ends a checkout.
+   * Pays for a checkout, releases it or abandons it, as {@code fate} specifies.
    *
-   * @param think the time between two steps
+   * @param think the shopper's pause between two steps
    */
   public void finish(Checkout checkout, Fate fate, Duration think) throws InterruptedException {
     String id = checkout.id();
@@ -73,7 +83,8 @@ public record Shopper(Sales sales, CheckoutLedger ledger) {
         fate == Fate.PAYS_LATE ? think.plusMillis(Math.max(0, 1000 * seconds - 50)) : think);
     switch (fate) {
       case PAYS, PAYS_LATE -> {
-        // The browser and the payment provider both confirm.
+        // Confirm twice, as in a real shop, where both the browser and the payment provider trigger
+        // a confirm.
         end(checkout, store -> store.confirm(id, fate == Fate.PAYS_LATE));
         end(checkout, store -> store.confirm(id, true));
       }
@@ -134,7 +145,9 @@ public record Shopper(Sales sales, CheckoutLedger ledger) {
   }
 
   /**
-   * Any other failure than a refusal breaks a promise, because each request is repeated for long.
+   * Returns the refusal that the exception contains, or rethrows the exception if it contains no
+   * refusal. Any other failure is a violation, because the client retries each request for longer
+   * than any fault lasts.
    */
   static Refusal refusal(StoreException e) {
     Refusal refusal = e.refusal();

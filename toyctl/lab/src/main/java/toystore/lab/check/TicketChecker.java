@@ -29,18 +29,24 @@ import toystore.protocol.api.Ticket;
 import toystore.toyctl.cluster.ParallelTasks;
 
 /**
- * Sends requests about tickets, and follows the feed, for a {@link TicketLedger}. At the end it
- * also compares each ticket, the counts of admissions and the report.
+ * Sends requests about tickets and reads the feed, and passes the answers and the events to a
+ * {@link TicketLedger}. At the end, it also checks the state of each ticket, the store's counts of
+ * admissions, and the refunds in the sales report against the feed.
  */
 final class TicketChecker implements AutoCloseable {
   private static final int READERS = 8;
 
-  /** Counts may lag by 2 s, and a request without an outcome may just be taking effect. */
+  /**
+   * How long the final check waits for the store's counts to agree with the feed. The counts may
+   * lag by 2 s, and a request whose outcome is unknown may take effect during the check.
+   */
   private static final Duration SETTLING = Duration.ofSeconds(15);
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
-  /** A request with its key and its outcome, if that is known. */
+  /**
+   * A request that was sent, with its key and its outcome. The outcome is null if it is unknown.
+   */
   record Sent(long order, Request request, String key, @Nullable Outcome outcome) {}
 
   private record Unit(long order, int number) {}
@@ -63,12 +69,18 @@ final class TicketChecker implements AutoCloseable {
     this.clients = new CheckoutChecker(frontEnds, violations, ledger::saw);
   }
 
-  /** Has the connections, and runs the threads that {@link #finish} waits for. */
+  /**
+   * Returns the checker that provides the connections to the store and runs the client threads.
+   * {@link #finish} waits for these threads.
+   */
   CheckoutChecker clients() {
     return clients;
   }
 
-  /** Learns or checks the codes of an order, none of which is being replaced. */
+  /**
+   * Reads the tickets of an order. The first read remembers their codes, and later reads check that
+   * each ticket has its latest known code. No code of the order may be replaced during this call.
+   */
   List<Ticket> read(Sales sales, long order) throws InterruptedException {
     String proof =
         proofs.containsKey(order) ? null : clients.store(0).order(order).orElseThrow().proof();
@@ -90,7 +102,10 @@ final class TicketChecker implements AutoCloseable {
     return tickets;
   }
 
-  /** Like {@link #read}, for all orders in the feed. */
+  /**
+   * Calls {@link #read} for each order of the venue that the feed has shown, and returns all
+   * tickets.
+   */
   List<Ticket> readAll() throws InterruptedException {
     Queue<Long> orders = new ConcurrentLinkedQueue<>(ledger.orders());
     Queue<Ticket> tickets = new ConcurrentLinkedQueue<>();
@@ -115,10 +130,15 @@ final class TicketChecker implements AutoCloseable {
   }
 
   /**
-   * Sends a request with a new key. A ticket's replacements must be sent one after the other and
-   * awaited, because their answers number its codes.
+   * Sends a request with a new key, and records it with its outcome in the ledger.
    *
-   * @param patience when to give up, or null if the lack of an answer breaks a promise
+   * <p>The caller must wait for the answer to a replacement of a ticket's code before it sends the
+   * next replacement for that ticket. The codes are numbered in the order in which these answers
+   * arrive.
+   *
+   * @param door the number of the preferred front end
+   * @param patience the time after which the request is abandoned with an unknown outcome, or null
+   *     if a missing answer is a violation
    */
   Sent send(int door, long order, Request request, @Nullable Duration patience)
       throws InterruptedException {
@@ -142,7 +162,10 @@ final class TicketChecker implements AutoCloseable {
     return new Sent(order, request, key, outcome);
   }
 
-  /** Repeats a success. If it took effect again, the feed would have an event too many. */
+  /**
+   * Repeats a successful request with the same key, and checks that the outcome is the same. If the
+   * request took effect a second time, the ledger would find an extra event in the feed.
+   */
   void repeat(int door, Sent first) throws InterruptedException {
     Outcome again = ask(clients.sales(door).tickets(), first.order(), first.request(), first.key());
     if (!again.equals(first.outcome())) {
@@ -185,7 +208,10 @@ final class TicketChecker implements AutoCloseable {
     }
   }
 
-  /** A ticket in an answer counts as a read during that request. */
+  /**
+   * Records a ticket that an answer contains as a read of this ticket, made during the request that
+   * got the answer.
+   */
   private void shown(Ticket ticket, long began) {
     var read = new ExpectedOrder.Read(ticket.unit());
     ledger.told(

@@ -23,24 +23,26 @@ import toystore.protocol.api.SalesRow;
 import toystore.protocol.api.TicketEvent;
 
 /**
- * Compares the answers about the tickets of a {@link Venue} with the feed (promise P14).
+ * Compares the store's answers about the tickets of a {@link Venue} with the feed. In particular, a
+ * ticket must be admitted at most once at each door (promise P14 in docs/internals/correctness.md).
  *
- * <p>The requests about each order must be linearizable: in some sequence that agrees with their
- * times, {@link ExpectedOrder} gives exactly their answers and the events of the feed. A request
- * without an outcome takes effect once, at any time after its start, or never.
+ * <p>The requests about each order must be linearizable. There must be a sequence of these requests
+ * that agrees with their start and end times, and for which the model {@link ExpectedOrder}
+ * produces exactly the recorded answers and the events of the feed. A request whose outcome is
+ * unknown may take effect once, at any time after its start, or never.
  */
 public final class TicketLedger {
   /**
    * A request and its answer. The times are values of {@link System#nanoTime}.
    *
-   * @param outcome null if the client has not learnt it
+   * @param outcome the answer, or null if the client received no answer
    */
   record Call(ExpectedOrder.Request request, @Nullable Outcome outcome, long began, long ended) {}
 
   /**
-   * What has happened to the tickets.
+   * The numbers of admissions, undos, replaced codes and refunds.
    *
-   * @param unknown the requests whose outcome their client has not learnt
+   * @param unknown the number of requests whose outcome is unknown to their client
    * @param refusals the number of refused requests for each reason
    */
   public record Totals(
@@ -82,7 +84,7 @@ public final class TicketLedger {
   private final Map<String, Long> sums = new TreeMap<>();
   private long unknown;
 
-  /** Begins before the first order. */
+  /** Creates a ledger. It must receive the feed's events from the venue's first order on. */
   public TicketLedger(Venue venue, Violations violations) {
     this.venue = venue;
     this.violations = violations;
@@ -105,7 +107,11 @@ public final class TicketLedger {
     unknown += call.outcome() == null ? 1 : 0;
   }
 
-  /** Like {@link #saw}, before the first request to tickets. It takes cancellations on trust. */
+  /**
+   * Records an event of the sale, before the clients send their first request about tickets. Unlike
+   * {@link #saw}, this method expects no recorded request for a cancellation. It applies the
+   * cancellation to the initial state of the order, without checking it.
+   */
   public synchronized void sawDuringSale(FeedEvent event) {
     if (event.data() instanceof Refund made && orders.containsKey(made.orderNumber())) {
       var cancel =
@@ -117,7 +123,7 @@ public final class TicketLedger {
     }
   }
 
-  /** Notes the next event of the feed. */
+  /** Records the next event of the feed. */
   public synchronized void saw(FeedEvent event) {
     switch (event.data()) {
       case Order order when venue.tickets().containsKey(order.name()) -> {
@@ -165,12 +171,17 @@ public final class TicketLedger {
     return "admitted places at " + at;
   }
 
-  /** The people who are admitted at a place, by the feed. */
+  /** Returns the number of people who are admitted at the given door, according to the feed. */
   public synchronized long admittedAt(String at) {
     return sums.getOrDefault(placesAt(at), 0L);
   }
 
-  /** Describes each sum in which the counts of all places and the report differ from the feed. */
+  /**
+   * Compares the store's counts of admissions and the refunds in its sales report with the sums
+   * that were computed from the feed. Returns a description of each difference.
+   *
+   * @param counts the store's count of admissions for every door of the venue
+   */
   synchronized List<String> wrongSums(List<AdmissionCount> counts, List<SalesRow> report) {
     Map<String, Long> told = new TreeMap<>();
     sums.keySet().forEach(name -> told.put(name, 0L));
@@ -188,7 +199,10 @@ public final class TicketLedger {
     return wrong;
   }
 
-  /** Checks each order, once the clients have ended and the feed is read. */
+  /**
+   * Checks that the requests about each order are linearizable, and returns the totals. Call this
+   * method after the clients have ended and the feed has been read to its end.
+   */
   synchronized Totals finish() {
     calls.keySet().stream()
         .filter(number -> !orders.containsKey(number))
@@ -209,11 +223,15 @@ public final class TicketLedger {
         new TreeMap<>(refusals));
   }
 
-  /** The feed fixes the sequence of the effects, so only equal requests need backtracking. */
+  /**
+   * Searches for a sequence of one order's requests that explains their answers and the feed's
+   * events. The feed fixes the order of all changes, so the search backtracks only when several
+   * requests could have caused the same event.
+   */
   private static final class Search {
     private int fewestOpen = Integer.MAX_VALUE;
 
-    /** What has stopped the sequence that came furthest. */
+    /** A description of the mismatch that ended the longest sequence that the search has tried. */
     private String obstacle = "";
 
     boolean explains(ExpectedOrder order, List<Effect> feed, List<Call> open) {
@@ -234,7 +252,8 @@ public final class TicketLedger {
         Outcome expected = next.decide(call.request());
         boolean asTold = expected.equals(call.outcome());
         if (asTold && !(expected instanceof Effect)) {
-          // It changes nothing, so no later place in the sequence can be better.
+          // This call matches its answer and changes nothing. Putting it later in the sequence
+          // cannot help, so the search need not backtrack here.
           return explains(order, feed, without(open, i));
         }
         if ((asTold || call.outcome() == null)

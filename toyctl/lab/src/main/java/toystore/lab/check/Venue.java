@@ -10,23 +10,24 @@ import toystore.protocol.api.Checkout;
 import toystore.protocol.api.PoolUse;
 
 /**
- * The pools and products of one event. Nobody but its {@link Promoter} changes them.
+ * The pools and products of one simulated ticket sale. Only the venue's {@link Promoter} may change
+ * their setup in the store.
  *
- * @param hall the pool with the queue and the sale times. A ticket that does not use it has the
- *     same times itself
- * @param pace the most turns in a minute, or 0 for any number
+ * @param hall the name of the pool that has the queue and the sale times. A product that does not
+ *     use this pool gets the same sale times directly
+ * @param pace the most turns that the queue gives in a minute, or 0 for no limit
  */
 public record Venue(
     String hall, int pace, Map<String, Capacity> pools, Map<String, Ticket> tickets) {
   /**
-   * A pool.
+   * The size of a pool, and its limit for each customer.
    *
-   * @param limit the most units for one customer, or 0 for any number
+   * @param limit the most units for one customer, or 0 for no limit
    */
   public record Capacity(long quantity, long limit) {}
 
   /**
-   * A product.
+   * A kind of ticket, which is a product in the store.
    *
    * @param uses the units of each pool that one ticket takes
    */
@@ -45,13 +46,17 @@ public record Venue(
     return uses;
   }
 
-  /** Where a ticket of a product is admitted, and for how many people. */
+  /**
+   * Returns the doors at which a ticket of the product is valid, each with the number of people
+   * that the ticket admits there. The doors are the product's pools. A product without pools is its
+   * own door.
+   */
   Map<String, Integer> places(String product) {
     Map<String, Integer> uses = requireNonNull(tickets.get(product)).uses();
     return uses.isEmpty() ? Map.of(product, 1) : uses;
   }
 
-  /** The lines of the basket that a checkout shows. */
+  /** Returns the products and quantities of a checkout as the lines of a basket. */
   static List<Basket.Line> lines(Checkout checkout) {
     return checkout.lines().stream().map(l -> new Basket.Line(l.name(), l.quantity())).toList();
   }
@@ -60,7 +65,7 @@ public record Venue(
     return needs(List.of(new Basket.Line(product, quantity)));
   }
 
-  /** What these lines take of each product and pool. */
+  /** Returns the number of units that the lines take of each product and each pool. */
   Map<String, Long> needs(List<Basket.Line> lines) {
     Map<String, Long> needs = new HashMap<>();
     for (Basket.Line line : lines) {
@@ -73,13 +78,16 @@ public record Venue(
     return needs;
   }
 
-  /** The limit of a product or pool for one customer. */
+  /**
+   * Returns the most units of a product or pool that one customer may have, or {@code
+   * Long.MAX_VALUE} if there is no limit.
+   */
   long limit(String name) {
     Capacity pool = pools.get(name);
     return pool == null || pool.limit() == 0 ? Long.MAX_VALUE : pool.limit();
   }
 
-  /** The products that have sale times of their own. */
+  /** Returns the products that do not use the hall, and therefore need sale times of their own. */
   List<String> outsideHall() {
     return tickets.entrySet().stream()
         .filter(ticket -> !ticket.getValue().uses().containsKey(hall))

@@ -20,8 +20,9 @@ public final class Violations {
   }
 
   /**
-   * Adds a lost order. A loss is found last, at the end of a check, when many clients may already
-   * have reported what they noticed of the loss.
+   * Adds a violation that is a lost order. Losses are kept in a list of their own, because they are
+   * found only at the end of a check. By then, the symptoms that clients have reported may already
+   * have filled the other list.
    */
   synchronized void addLoss(String description) {
     add(losses, description);

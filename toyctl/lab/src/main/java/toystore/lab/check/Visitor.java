@@ -13,11 +13,17 @@ import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.Purchase;
 
-/** A {@link Shopper} at a {@link Venue}. It learns of its turn from the feed, as a shop would. */
+/**
+ * A {@link Shopper} who buys tickets of a {@link Venue} and can wait in its queue. The visitor
+ * learns of its turn from the feed, as a real shop would.
+ */
 public record Visitor(Shopper shopper, PoolLedger ledger) {
   private static final Duration OVERDUE_CHECK = Duration.ofSeconds(20);
 
-  /** Returns the reserved or waiting checkout, or null if the store refuses the basket. */
+  /**
+   * Sends a basket. Returns the reserved or waiting checkout, or null if the store refuses the
+   * basket.
+   */
   public @Nullable Checkout enter(Basket basket) throws InterruptedException {
     ledger.requested(basket);
     Checkout checkout = shopper.reserve(basket, ledger::refused);
@@ -27,12 +33,15 @@ public record Visitor(Shopper shopper, PoolLedger ledger) {
     return checkout;
   }
 
-  /** Reads a checkout, for the number of those ahead of it. */
+  /** Reads a checkout from the store, so that the ledger can check its position in the queue. */
   public void look(Checkout checkout) throws InterruptedException {
     ledger.told(shopper.sales().checkout(checkout.id()));
   }
 
-  /** Returns a checkout as it is when it waits no more, or as it was if this time passes first. */
+  /**
+   * Waits until the checkout leaves the queue, and returns the checkout in its new state. Returns
+   * the given checkout unchanged if it is not waiting, or if the time limit passes first.
+   */
   Checkout waitAtMost(Checkout checkout, Duration time) throws InterruptedException {
     if (checkout.state() != Checkout.State.WAITING) {
       return checkout;
@@ -46,24 +55,34 @@ public record Visitor(Shopper shopper, PoolLedger ledger) {
     }
   }
 
-  /** Returns the reserved checkout, or null if it has ended without a turn. */
+  /**
+   * Waits for the turn of a checkout. Returns the reserved checkout, or null if the checkout gets
+   * no turn.
+   */
   public @Nullable Checkout awaitTurn(Checkout checkout) throws InterruptedException {
     Checkout now = checkout;
-    // The sale ledger reports one that still waits in the end.
+    // Give up if the checkout is still waiting long after the sale has closed. The final check of
+    // the CheckoutLedger reports such a checkout as a violation.
     while (now.state() == Checkout.State.WAITING && !ledger.isOverdue(checkout)) {
       now = waitAtMost(checkout, OVERDUE_CHECK);
     }
     return now.state() == Checkout.State.RESERVED ? now : null;
   }
 
-  /** Like {@link Shopper#finish}, for a checkout that nobody has tried to pay for. */
+  /**
+   * Records in the ledger that the checkout is still unpaid, and then calls {@link Shopper#finish}.
+   * No confirm may have been sent for the checkout yet.
+   */
   public void finish(Checkout checkout, Shopper.Fate fate, Duration think)
       throws InterruptedException {
     ledger.unpaid(checkout);
     shopper.finish(checkout, fate, think);
   }
 
-  /** Buys without a checkout, and without a customer if none is given. */
+  /**
+   * Sends a purchase, which buys the line without a checkout. The purchase is anonymous if {@code
+   * customer} is null.
+   */
   void buy(Transport store, Basket.Line line, @Nullable String customer, String key)
       throws InterruptedException {
     int period = ledger.period();

@@ -13,12 +13,13 @@ import toystore.toyctl.cluster.ErrorText;
 /**
  * Concurrent clients of a store. Each client has its own thread and its own connections.
  *
- * <p>Each client prefers one front end, because all would otherwise soon wait for one that hangs.
+ * <p>The clients are spread over the front ends, and each client prefers its own front end. If
+ * every client used every front end, a single front end that hangs would soon block all clients.
  */
 public final class Workload implements AutoCloseable {
   /**
-   * The time limit of one request. This limit is longer than the deadline of a front end (10 s by
-   * default).
+   * The time limit of one request. It is longer than the time for which a front end works on a
+   * request (10 s by default).
    */
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(12);
 
@@ -31,8 +32,8 @@ public final class Workload implements AutoCloseable {
   private final WorkloadMonitor monitor;
   private final long seed;
 
-  // The same seed repeats the choices of the clients. Each run still needs new keys, because a
-  // store never forgets a key.
+  // A random prefix for the idempotency keys of this run. The same seed repeats the choices of the
+  // clients, but each run needs new keys, because a store never forgets a key.
   private final String runId = UUID.randomUUID().toString().substring(0, 8);
   private final List<Thread> threads = new ArrayList<>();
   private final AtomicInteger storms = new AtomicInteger();
@@ -78,7 +79,10 @@ public final class Workload implements AutoCloseable {
     }
   }
 
-  /** Reports a client that ended because of a defect. The log has the details for developers. */
+  /**
+   * Reports a violation for a client that ended with an unexpected exception, and logs the stack
+   * trace for developers.
+   */
   private void reportDefect(String client, RuntimeException e) {
     monitor.violations().add(client + " failed: " + ErrorText.reason(e));
     LOG.log(System.Logger.Level.ERROR, client + " failed", e);

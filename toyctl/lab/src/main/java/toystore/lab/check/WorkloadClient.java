@@ -17,8 +17,8 @@ import toystore.toyctl.cluster.ShortViews;
  * One client of a workload. The client repeats each purchase with the same key until the purchase
  * has an outcome.
  *
- * <p>Unlike the clients of {@code toyctl load}, it retries after 25 ms, and reports every attempt
- * to the checkers.
+ * <p>Unlike the clients of {@code toyctl load}, this client retries after 25 ms, and reports every
+ * attempt to the checkers.
  */
 final class WorkloadClient {
   private static final int PURCHASES_KEPT = 64;
@@ -39,8 +39,10 @@ final class WorkloadClient {
   private record Purchase(String key, ShortOrder order, long version) {}
 
   /**
-   * @param requestTimeout the time limit of one request, which is longer than the deadline of a
-   *     front end
+   * Creates a client.
+   *
+   * @param requestTimeout the time limit of one request, which is longer than the time for which a
+   *     front end works on a request
    * @param keyPrefix the prefix of the keys of this client, which no other client uses
    * @param mayRetry whether the client may retry a purchase that has no outcome
    */
@@ -152,8 +154,9 @@ final class WorkloadClient {
           ShortOrder order = new ShortOrder(answer.orderNumber(), name, quantity);
           monitor.ledger().acknowledged(id, order.number());
           monitor.orders().observed(order);
-          // Any attempt might have placed the order, so the floor is the newest version that was
-          // known before the first attempt.
+          // Any of the attempts might have placed the order. So the new product version is compared
+          // with the floor, the newest version that any client had observed before the first
+          // attempt.
           long version = version(answer.productVersion());
           monitor.products().sold(name, floor, version);
           return new Purchase(key, order, version);

@@ -23,7 +23,7 @@ import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
-/** {@code toyctl bench} */
+/** The command {@code toyctl bench}, which measures the throughput and the latency of a store. */
 @Command(
     name = "bench",
     description = {

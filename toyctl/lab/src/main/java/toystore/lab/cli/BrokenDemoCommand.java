@@ -15,7 +15,10 @@ import toystore.toyctl.cli.context.Interruption;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 
-/** {@code toyctl demo broken} */
+/**
+ * The command {@code toyctl demo broken}, which shows what goes wrong in a store that lacks one
+ * safety mechanism, such as fsync.
+ */
 @Command(
     name = "broken",
     description = {
@@ -37,7 +40,7 @@ public final class BrokenDemoCommand extends ToyctlCommand {
 
   @Mixin private final SeedOption seed = new SeedOption();
 
-  /** Parses the name of a part, such as duplicate-check. */
+  /** Parses the value of {@code --without}, such as {@code duplicate-check}. */
   static final class PartConverter implements ITypeConverter<MissingPart> {
     @Override
     public MissingPart convert(String text) {

@@ -14,7 +14,9 @@ import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
-/** {@code toyctl chaos} */
+/**
+ * The command {@code toyctl chaos}, which injects random faults into a throwaway store under load.
+ */
 @Command(
     name = "chaos",
     description =

@@ -26,7 +26,10 @@ import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.StoreCalls;
 
-/** {@code toyctl check} */
+/**
+ * The command {@code toyctl check}, which runs clients against the running store and checks the
+ * answers that they receive.
+ */
 @Command(
     name = "check",
     description =
@@ -47,7 +50,12 @@ public final class CheckCommand extends ToyctlCommand {
   @Mixin private final SeedOption seed = new SeedOption();
   @Mixin private final PurchaseConsent consent = new PurchaseConsent();
 
-  /** The JSON output. */
+  /**
+   * The result of the check, which the command prints as JSON or as text.
+   *
+   * @param errors the number of responses with status 503
+   * @param disturbances the number of requests without a response
+   */
   record Checked(
       long seed,
       int clients,

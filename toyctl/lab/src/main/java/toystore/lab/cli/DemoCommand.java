@@ -20,7 +20,10 @@ import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
 
-/** {@code toyctl demo …} */
+/**
+ * The command {@code toyctl demo}, which starts a throwaway store with a console in which the user
+ * can kill nodes. Its subcommands run experiments without interaction.
+ */
 @Command(
     name = "demo",
     description = {
@@ -65,7 +68,7 @@ public final class DemoCommand extends ToyctlCommand {
               + " decide this in the console.")
   private boolean keep;
 
-  /** The JSON form of the addresses. */
+  /** The URLs of the store's page and of the console, for the JSON output. */
   private record Addresses(String store, String console) {}
 
   @Override
@@ -83,7 +86,8 @@ public final class DemoCommand extends ToyctlCommand {
             InteractiveDemo.plan().withConfigFile(context.settings().checkedFile()),
             context.distribution(),
             Interruption.LIMIT)) {
-      // From now on, a signal ends the wait below, and the store is closed in an orderly way.
+      // Once the store has started, a signal such as Ctrl-C only ends the wait in run(), so that
+      // the store is closed in an orderly way.
       interruption.awaitEndOfCommand();
       if (run(store, interruption)) {
         kept = store.data();
@@ -108,7 +112,7 @@ public final class DemoCommand extends ToyctlCommand {
     }
   }
 
-  /** {@code toyctl demo crash} */
+  /** The command {@code toyctl demo crash}, which repeatedly kills a node of a store under load. */
   @Command(
       name = "crash",
       description =

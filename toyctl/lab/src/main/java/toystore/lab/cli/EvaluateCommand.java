@@ -18,7 +18,10 @@ import toystore.toyctl.cli.context.Interruption;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 
-/** {@code toyctl evaluate} */
+/**
+ * The command {@code toyctl evaluate}, which measures the latency of each kind of request and
+ * writes a report.
+ */
 @Command(
     name = "evaluate",
     description = {
@@ -95,7 +98,7 @@ public final class EvaluateCommand extends ToyctlCommand {
         return value;
       }
     } catch (NumberFormatException _) {
-      // The message below also describes this mistake.
+      // The usage error below also covers a text that is not a number.
     }
     throw usage("--probabilities", "must be numbers from 0 to 1, not '" + text + "'");
   }

@@ -16,7 +16,10 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
 
-/** The option {@code --report} of the commands that inject faults, and the run that it reports. */
+/**
+ * The option {@code --report} of the commands that inject faults. This class also runs the
+ * experiment of such a command, and prints and writes its report.
+ */
 final class FaultReportOption {
   @Option(
       names = "--report",
@@ -24,13 +27,14 @@ final class FaultReportOption {
       description = "Write the report as an HTML page to this file, and as JSON next to this file.")
   private @Nullable Path page;
 
-  /** Injects faults into a store. */
+  /** An experiment that injects faults into a store and returns a report. */
   interface Run {
     FaultReport on(ThrowawayStore store) throws IOException, InterruptedException;
   }
 
   /**
-   * Starts a throwaway store for the run, and prints the report and all problems that it has.
+   * Starts a throwaway store and runs the experiment on it. Prints the report, and a warning for
+   * each violation that the report lists.
    *
    * @param command the command without the name of the program, for example "demo crash"
    * @return the exit code, which says whether the store kept all its promises

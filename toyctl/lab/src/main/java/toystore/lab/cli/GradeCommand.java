@@ -29,7 +29,10 @@ import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
-/** {@code toyctl grade FILE} */
+/**
+ * The command {@code toyctl grade FILE}, which tests another implementation of a toy store under
+ * crashes.
+ */
 @Command(
     name = "grade",
     description = {
@@ -86,7 +89,8 @@ public final class GradeCommand extends ToyctlCommand {
     }
     FaultReportOption.requireWritable("grade", page);
     requireWritableTable();
-    // Even a run that is killed must not leave an earlier run's page.
+    // Empty an existing report page first. If this run is killed, the page of an earlier run must
+    // not remain and be mistaken for the new result.
     if (page != null && Files.isRegularFile(page)) {
       Files.writeString(page, "");
     }

@@ -8,7 +8,10 @@ import toystore.toyctl.cli.extension.AddOn;
 import toystore.toyctl.cli.extension.TrainingLoad;
 import toystore.toyctl.cli.usage.ListedCommand;
 
-/** The entry of the laboratory, which {@code toyctl} finds as a service. */
+/**
+ * The add-on that gives {@code toyctl} the laboratory's commands for demos, fault tests and
+ * measurements. {@code toyctl} finds this class with the service loader.
+ */
 public final class LabAddOn implements AddOn {
   @Override
   public List<ListedCommand> commands() {

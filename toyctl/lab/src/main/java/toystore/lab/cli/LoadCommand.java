@@ -22,7 +22,10 @@ import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
-/** {@code toyctl load} */
+/**
+ * The command {@code toyctl load}, which runs clients that query and buy products in the running
+ * store.
+ */
 @Command(
     name = "load",
     description =

@@ -13,15 +13,22 @@ import toystore.lab.load.LoadStatistics;
 import toystore.rehearsal.crowd.Crowd;
 import toystore.toyctl.cli.extension.TrainingLoad;
 
-/** Sends all kinds of requests. Failed ones are ignored, because only the AOT caches matter. */
+/**
+ * Sends all kinds of requests to a store during the training run from which the JVMs create their
+ * ahead-of-time (AOT) caches. Failed requests are ignored, because the load only has to exercise
+ * the code.
+ */
 final class MixedTrainingLoad implements TrainingLoad {
-  /** The number of clients that each send all kinds of requests. */
+  /**
+   * The number of clients that mix queries and purchases, and also the number of clients that send
+   * checkouts.
+   */
   private static final int CLIENTS = 2;
 
   /** The number of clients that only buy. */
   private static final int BUYERS = 24;
 
-  /** The number of clients that behave like the buyers at an opening. */
+  /** The number of clients that simulate the rush of buyers at the opening of a sale. */
   private static final int CROWD = 100;
 
   /** The number of clients that only read products. */
@@ -30,8 +37,8 @@ final class MixedTrainingLoad implements TrainingLoad {
   private static final double READS_PER_SECOND = 400;
 
   /**
-   * How long the load continues after the {@link Work} has ended. The store must run its code
-   * often, because the JVM cannot use a profile of only a few calls.
+   * How long the load continues after the caller's {@link Work} has ended. The store must run its
+   * code many times, because the JVM cannot use a profile that has recorded only a few calls.
    */
   private static final Duration TIME_AFTER_WORK = Duration.ofSeconds(15);
 
@@ -64,7 +71,8 @@ final class MixedTrainingLoad implements TrainingLoad {
 
     try {
       work.run();
-      // Earlier, the crowd would take the cores from the nodes that start.
+      // Start the crowd only after the work, which may start nodes. The crowd would otherwise take
+      // CPU time away from those nodes.
       threads.add(Thread.ofPlatform().start(() -> runOpening(new Crowd(frontEnd, null), ending)));
       Deadline end = Deadline.in(TIME_AFTER_WORK);
       while (!end.passed()) {

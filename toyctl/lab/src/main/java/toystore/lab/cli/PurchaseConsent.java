@@ -9,7 +9,11 @@ import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
-/** Test clients buy unasked only in the toy store, which has no certificates and only the toys. */
+/**
+ * Asks the user before test clients buy from a running store that may be a real one. No question is
+ * needed with {@code --yes}, or if the store has no certificates and sells only the ten sample
+ * toys.
+ */
 final class PurchaseConsent {
   @Option(
       names = "--yes",
@@ -18,7 +22,10 @@ final class PurchaseConsent {
               + " the ten toys.")
   private boolean yes;
 
-  /** Returns if the clients may buy these products. */
+  /**
+   * Returns normally if the test clients may buy these products, after asking the user if
+   * necessary. Throws if the user declines, or if there is no terminal on which to ask.
+   */
   void require(CommandContext context, StoreConfig config, List<String> products)
       throws IOException, InterruptedException {
     List<String> own = products.stream().filter(n -> !ProductCsv.TOYS.contains(n)).toList();

@@ -10,7 +10,10 @@ import toystore.toyctl.cli.context.Interruption;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 
-/** {@code toyctl demo recorded} */
+/**
+ * The command {@code toyctl demo recorded}, which repeats a recorded sequence of orders and crashes
+ * on a throwaway store.
+ */
 @Command(
     name = "recorded",
     description = {

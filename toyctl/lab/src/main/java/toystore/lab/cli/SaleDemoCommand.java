@@ -8,7 +8,10 @@ import toystore.lab.chaos.SaleDemo;
 import toystore.lab.store.ThrowawayStorePlan;
 import toystore.toyctl.cli.context.ToyctlCommand;
 
-/** {@code toyctl demo sale} */
+/**
+ * The command {@code toyctl demo sale}, which simulates a ticket sale with a queue while nodes are
+ * killed.
+ */
 @Command(
     name = "sale",
     description = {

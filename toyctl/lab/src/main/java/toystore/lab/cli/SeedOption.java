@@ -3,7 +3,7 @@ package toystore.lab.cli;
 import java.util.Random;
 import picocli.CommandLine.Option;
 
-/** The option of the commands that make random choices. */
+/** The option {@code --seed} of the commands that make random choices. */
 public final class SeedOption {
   @Option(
       names = "--seed",

@@ -15,7 +15,10 @@ import toystore.lab.simulation.WorldRecorder;
 import toystore.toyctl.cli.context.ToyctlCommand;
 import toystore.toyctl.cluster.ExitCode;
 
-/** {@code toyctl simulate} */
+/**
+ * The command {@code toyctl simulate}, which simulates a Raft group with faults and writes a page
+ * that replays the simulation.
+ */
 @Command(
     name = "simulate",
     description = {
@@ -53,7 +56,7 @@ public final class SimulateCommand extends ToyctlCommand {
       description = "The file for the HTML page (default: simulation.html).")
   private Path report = Path.of("simulation.html");
 
-  /** What the command prints as JSON. */
+  /** The summary of the simulation, which the command prints as JSON or as text. */
   record Summary(long seed, int members, int steps, long crashes, long committed, String report) {
     String text() {
       return "seed %d: %d members, %d steps, %d crashes, %d committed entries"
@@ -72,7 +75,7 @@ public final class SimulateCommand extends ToyctlCommand {
         new Summary(
             seed,
             members,
-            // The first entry of the list is the state at the beginning.
+            // The first entry of the list is the initial state, and not a step.
             world.steps().size() - 1,
             world.count(Event.CRASH),
             world.committedCount(),

@@ -1,4 +1,7 @@
-/** The laboratory's commands, which {@code toyctl} finds on its class path. */
+/**
+ * The commands for demos, fault tests and measurements, which {@code toyctl} finds on its class
+ * path.
+ */
 @NullMarked
 package toystore.lab.cli;
 

@@ -7,7 +7,10 @@ import org.jspecify.annotations.Nullable;
 import toystore.lab.demo.DemoState.Action;
 import toystore.lab.demo.DemoState.StoreActions;
 
-/** What the buttons of the console do: faults of nodes, the load, and keeping the store. */
+/**
+ * Performs the actions behind the buttons of the demo's console. They inject faults into nodes,
+ * start and stop the load, and choose whether the store's data are kept after the demo.
+ */
 final class DemoActions {
   private static final Action STOP_LOAD =
       new Action("load-stop", "Stop the load", "Let the simulated clients pause.");
@@ -50,7 +53,8 @@ final class DemoActions {
   /**
    * Performs an action.
    *
-   * @param node the node that the action concerns, or null for an action of the store
+   * @param node the node that the action concerns, or null for an action that concerns the whole
+   *     store
    * @return the new state, with a message that says what happened
    */
   DemoState perform(@Nullable String node, String action)

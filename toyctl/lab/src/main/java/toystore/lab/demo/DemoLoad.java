@@ -11,10 +11,16 @@ final class DemoLoad implements AutoCloseable {
   private static final int CLIENTS = 8;
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  /** Longer than any demo. */
+  /**
+   * The duration for which the clients are started. It is longer than any demo, so they run until
+   * they are stopped.
+   */
   private static final Duration FOREVER = Duration.ofDays(365);
 
-  /** Several queries for each purchase, as in a usual store. */
+  /**
+   * The number of product queries for each purchase. A typical store also has several times more
+   * queries than purchases.
+   */
   private static final int QUERIES_PER_PURCHASE = 3;
 
   private final List<String> frontEnds;
@@ -22,7 +28,7 @@ final class DemoLoad implements AutoCloseable {
   private final double purchasesPerSecond;
   private @Nullable Run run;
 
-  /** The clients of one period. */
+  /** The stop flag of the clients that one call of {@code start()} has started. */
   private static final class Run {
     volatile boolean ends;
   }

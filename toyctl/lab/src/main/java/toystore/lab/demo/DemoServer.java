@@ -19,9 +19,10 @@ import toystore.toyctl.cluster.ToyctlException;
 
 /**
  * The HTTP server of a demo, on the loopback address. It performs the actions of the console, and
- * passes all other requests on to a front end.
+ * forwards all other requests to a front end.
  *
- * <p>The demo has a second front end without buttons, so its console survives each kill.
+ * <p>The demo's store has a second front end, which the console cannot kill. So the console keeps
+ * working whichever node the user kills.
  */
 final class DemoServer implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(DemoServer.class.getName());
@@ -112,7 +113,7 @@ final class DemoServer implements AutoCloseable {
         return request;
       }
     } catch (IOException _) {
-      // The message below also describes this mistake.
+      // The error below also covers a body that is not valid JSON.
     }
     throw new ActionRefusedException(400, "the body must be like {\"node\":…,\"action\":…}");
   }

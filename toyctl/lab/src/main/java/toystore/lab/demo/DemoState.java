@@ -5,15 +5,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The actions that the console offers now.
+ * The current state of a demo, with the actions that its console offers as buttons.
  *
- * @param store the actions that concern no single node
- * @param message what the last action did, or null
+ * @param store the actions that concern the whole store
+ * @param message a description of the result of the last action, or null
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record DemoState(List<NodeActions> nodes, StoreActions store, @Nullable String message) {
   /**
-   * An action.
+   * An action that the console shows as a button.
    *
    * @param label the text of the button
    */

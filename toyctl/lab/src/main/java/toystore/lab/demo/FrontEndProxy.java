@@ -24,26 +24,29 @@ import java.util.concurrent.TimeoutException;
 import toystore.internal.http.ApiPaths;
 
 /**
- * Passes requests on to a front end. If this front end does not answer, the proxy changes to the
- * next one, also for all later requests. Passes each part of a response on as soon as it arrives,
- * so that live streams work.
+ * Forwards requests to a front end. If this front end does not answer, the proxy switches to the
+ * next front end, and also uses that one for later requests. The proxy forwards each part of a
+ * response as soon as it arrives, so that live streams work.
  */
 final class FrontEndProxy implements AutoCloseable {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
   /**
-   * How long a front end may take.
+   * The time limits after which the proxy considers a front end unresponsive.
    *
-   * @param answer the time until an answer begins. A front end works on a request for up to 10 s
-   *     (the default of {@code http.request-deadline})
-   * @param silence the time without any event on a live stream of a page. A front end sends an
-   *     event every second
+   * @param answer the longest wait for an ordinary response to begin or to continue. A front end
+   *     works on a request for up to 10 s (the default of {@code http.request-deadline})
+   * @param silence the longest wait for the next event on a page's live stream. A front end sends
+   *     an event every second
    */
   record Limits(Duration answer, Duration silence) {
     static final Limits DEFAULT = new Limits(Duration.ofSeconds(12), Duration.ofSeconds(3));
   }
 
-  /** The largest body of a request, which is that of the largest basket. */
+  /**
+   * The size limit of a request's body, in bytes. It allows the largest basket that the store
+   * accepts.
+   */
   private static final int MAX_BODY = 2 << 20;
 
   /** The headers of a request that a front end needs. */
@@ -56,14 +59,17 @@ final class FrontEndProxy implements AutoCloseable {
           "If-None-Match",
           "Last-Event-ID");
 
-  /** Headers that describe a connection, and not the response. */
+  /**
+   * The response headers that the proxy does not copy, because they describe the connection and not
+   * the response.
+   */
   private static final Set<String> OF_CONNECTION =
       Set.of("connection", "content-length", "date", "keep-alive", "transfer-encoding");
 
   private final Limits limits;
   private final ExecutorService readers = Executors.newVirtualThreadPerTaskExecutor();
 
-  /** The front ends, the one that gets the next request first. */
+  /** The URLs of the front ends, in the order in which the proxy tries them. */
   private volatile List<String> frontEnds;
 
   private final HttpClient client =
@@ -92,7 +98,8 @@ final class FrontEndProxy implements AutoCloseable {
     for (String frontEnd : frontEnds) {
       HttpResponse<InputStream> response;
       try {
-        // Since JDK 26, a timeout in the request covers the body too, and would cut a stream.
+        // The request has no timeout of its own; within() limits the wait instead. Since JDK 26, a
+        // request's timeout also covers the response body, so it would cut off a live stream.
         HttpRequest request = request(exchange, frontEnd, body);
         response =
             within(exchange, () -> client.send(request, HttpResponse.BodyHandlers.ofInputStream()));
@@ -100,7 +107,8 @@ final class FrontEndProxy implements AutoCloseable {
         last = e;
         useLast(frontEnd);
         if (!exchange.getRequestMethod().equals("GET")) {
-          // The front end may have received the purchase. The page repeats it with the same key.
+          // Do not send a write to another front end, because this front end may have received it.
+          // The page itself repeats a purchase with the same key.
           break;
         }
         continue;
@@ -163,7 +171,7 @@ final class FrontEndProxy implements AutoCloseable {
             || response.statusCode() == 204
             || response.statusCode() == 304;
     try (InputStream in = response.body()) {
-      // For this server, the length 0 means that the length is unknown.
+      // For the JDK's HTTP server, the length 0 means an unknown length, and -1 means no body.
       exchange.sendResponseHeaders(response.statusCode(), empty ? -1 : length);
       if (!empty) {
         OutputStream out = exchange.getResponseBody();
@@ -177,7 +185,10 @@ final class FrontEndProxy implements AutoCloseable {
     }
   }
 
-  /** Waits for the next part of a response. */
+  /**
+   * Runs a blocking call that receives the next part of a response, and returns its result. Throws
+   * {@link HttpTimeoutException} if the call exceeds the time limit for this kind of request.
+   */
   private <T> T within(HttpExchange exchange, Callable<T> part)
       throws IOException, InterruptedException {
     Duration limit = isStream(exchange) ? limits.silence() : limits.answer();

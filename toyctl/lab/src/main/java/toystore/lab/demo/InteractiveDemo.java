@@ -13,9 +13,12 @@ import toystore.lab.store.ThrowawayStorePlan;
 import toystore.settings.Role;
 
 /**
- * A throwaway store with load, whose nodes a person can kill, pause, cut off and restart in the
- * console. The console needs a front end for its live data. Therefore the store has one more front
- * end, which has no buttons, and the console continues when the other one is dead.
+ * A throwaway store under load, whose nodes a person can kill, pause, cut off and restart in a web
+ * console.
+ *
+ * <p>The console needs a front end for its live data. The store therefore has a second front end,
+ * for which the console offers no faults. The console keeps working through it when the user kills
+ * the other front end.
  */
 public final class InteractiveDemo implements AutoCloseable {
   private static final List<String> PRODUCTS =
@@ -56,7 +59,10 @@ public final class InteractiveDemo implements AutoCloseable {
     }
   }
 
-  /** The store of a demo: the shipped products, two front ends, and a network that can fail. */
+  /**
+   * Returns the plan for the store of a demo: the sample products, two front ends, and a network
+   * into which faults can be injected.
+   */
   public static ThrowawayStorePlan plan() {
     return ThrowawayStorePlan.minimal(0)
         .withCatalog(RecordedRun.load().startCatalog())
