@@ -17,7 +17,7 @@ import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
-/** Finds out which nodes are members of the replicated groups, and what they do. */
+/** Finds out which nodes are members of a group of replicas, and reads the state of each. */
 public final class GroupMemberReader {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
@@ -39,7 +39,10 @@ public final class GroupMemberReader {
    */
   public record GroupMember(
       String node, int id, String address, @Nullable Boolean votes, String state, boolean leads) {
-    /** Whether the node counts for a majority, in words. */
+    /**
+     * Returns a word for whether the node counts for a majority: "voting", "catching up" or
+     * "unknown".
+     */
     public String role() {
       return votes == null ? "unknown" : votes ? "voting" : "catching up";
     }
@@ -69,7 +72,8 @@ public final class GroupMemberReader {
   }
 
   /**
-   * The members that count, as the leader knows them. Without a leader, any other member answers.
+   * Returns the names of the voting members, or null if no node reports them. It asks the leader
+   * first, and then the other nodes until one answers.
    */
   private @Nullable List<String> voting(List<Node> nodes, @Nullable String leader)
       throws InterruptedException {
@@ -83,7 +87,7 @@ public final class GroupMemberReader {
           return members;
         }
       } catch (IOException _) {
-        // The state of this node is "down". Another member may know the members.
+        // Try the next node. The member list already shows a node that does not answer as "down".
       }
     }
     return null;

@@ -18,14 +18,16 @@ import toystore.toyctl.cluster.process.Cluster;
 import toystore.toyctl.cluster.process.NodePorts;
 
 /**
- * Moves the nodes of one host to this host while clients use the store. Each node gets a successor
- * with a new name, so the old host can never vote in the name of the new one. A plan without an old
- * host only adds nodes.
+ * Replaces the nodes of an old host with nodes on this host, while clients use the store. Each old
+ * node gets a successor with a new name, so the old host can never vote as one of the new nodes. If
+ * the plan has no old host, this class only adds nodes.
  *
- * <p>A replica that is ready leaves its group after its successor has joined, so that the group
- * tolerates a failure all the time. Any other replica leaves first, because a replica can join only
- * while all members take part. The {@link NodeChanges} show how far an interrupted replacement has
- * come.
+ * <p>An old replica that is ready leaves its group after its successor has joined, so that the
+ * group can tolerate a failure throughout. An old replica that is not ready leaves first, because a
+ * new replica can join only while all members are ready.
+ *
+ * <p>The store's record of added and removed nodes ({@link NodeChanges}) shows how far an
+ * interrupted replacement has come.
  */
 public final class HostReplacement {
   private final ReplacementPlan plan;
@@ -39,8 +41,9 @@ public final class HostReplacement {
   /**
    * Creates an object for one replacement.
    *
-   * @param config the settings with all changes that the store knows
-   * @param clusters starts the nodes of given settings on this host
+   * @param config the settings, updated with all additions and removals of nodes that the store has
+   *     recorded
+   * @param clusters returns the object that starts nodes on this host with the given settings
    * @param progress receives a sentence after each step
    */
   public HostReplacement(
@@ -71,7 +74,7 @@ public final class HostReplacement {
     }
   }
 
-  /** Finds the usual obstacles before the first group has changed. */
+  /** Checks for the usual obstacles, so that the command fails before it has changed any group. */
   private void requirePossible() throws InterruptedException {
     NodePorts.requireFree(
         config, plan.newNodes().stream().filter(node -> !config.nodes().contains(node)).toList());
@@ -105,11 +108,12 @@ public final class HostReplacement {
       throws IOException, InterruptedException {
     boolean isReplica = old.role() != Role.FRONTEND;
     if (config.topology().changes().removes(old.name())) {
-      // A recovery has left the node behind.
+      // "toyctl recover" has already removed the old node, so only its successor must be started.
       start(successor, deadline);
     } else if (isReplica && !change().notReady(List.of(old)).isEmpty()) {
       change().leaveGroup(old, deadline);
-      // The store learns both changes at once, so that a repeated call finds the successor.
+      // Do not publish the removal yet. start() publishes it together with the addition, so that a
+      // repeated command finds the successor of the removed node.
       config = config.withChanges(NodeChanges.removing(old));
       start(successor, deadline);
     } else {

@@ -21,18 +21,28 @@ import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
 /**
- * Moves the leadership of a group. The member with the highest id that accepts leadership leads, so
- * this class tells members to decline leadership or to accept it. A member accepts leadership again
- * when the change had time to finish but the wanted member does not lead. So nothing remains of a
- * change whose process was killed.
+ * Moves the leadership of a group to another member.
+ *
+ * <p>A group is led by the member with the highest id among those that accept leadership. So this
+ * class moves the leadership by telling members to decline it or to accept it.
+ *
+ * <p>A member stops declining by itself if the change's deadline has passed and the intended member
+ * does not lead. So a change has no lasting effect if the toyctl process is killed in the middle of
+ * it.
  */
 public final class LeadershipChange {
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
-  /** A node on a busy host can take seconds to answer. */
+  /**
+   * The time limit for a request to decline or accept leadership. A node on a busy host can take
+   * seconds to answer.
+   */
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
-  /** A node that declines leadership before its restart must not lead again before it stops. */
+  /**
+   * How long a node keeps declining leadership after the deadline of the change. A node that has
+   * given up the leadership for a restart must not become the leader again before it has stopped.
+   */
   private static final Duration STOP_MARGIN = Duration.ofSeconds(10);
 
   private static final Duration POLL = Duration.ofMillis(50);
@@ -46,12 +56,16 @@ public final class LeadershipChange {
   }
 
   /**
-   * Makes a node the leader of its group. It leads until another member becomes the leader, for
-   * example because its process ends, until a member with a higher id restarts, or until leadership
-   * is moved again. If the node does not lead in time, all members accept leadership again.
-   * Otherwise, the leader could change much later, when nobody expects it.
+   * Makes a node the leader of its group.
    *
-   * @return whether another node led before
+   * <p>The node leads until one of three things happens: another member becomes the leader, for
+   * example because this node's process ends; a member with a higher id restarts; or the leadership
+   * is moved again.
+   *
+   * <p>If the node does not lead by the deadline, this method makes all members accept leadership
+   * again. Otherwise, the leader could change much later, when nobody expects it.
+   *
+   * @return false if the node was already the leader
    */
   public boolean moveTo(Node node, Deadline deadline) throws InterruptedException {
     List<Node> members = config.nodes(node.role());
@@ -73,8 +87,8 @@ public final class LeadershipChange {
             .toList();
     try {
       accept(node, deadline);
-      // The leader comes last. Otherwise, it could transfer leadership to a member that does not
-      // know yet that it should decline.
+      // The current leader is told last. Otherwise, it could transfer leadership to a member that
+      // has not yet been told to decline.
       for (Node other : others) {
         if (other.id() > node.id()) {
           decline(other, node, deadline);
@@ -123,8 +137,8 @@ public final class LeadershipChange {
   }
 
   /**
-   * If this node leads after {@link #moveTo}, other members decline leadership as long as it leads.
-   * This method makes them accept leadership again.
+   * Makes the other members accept leadership again if this node is the leader. This is needed
+   * after {@link #moveTo}, which makes other members decline for as long as this node leads.
    */
   private void acceptInsteadOf(Node node, Deadline deadline) throws InterruptedException {
     Map<Node, ProbeResult> probes = probe(config.nodes(node.role()), deadline);
@@ -213,7 +227,8 @@ public final class LeadershipChange {
 
   private String awaitLeader(Role role, Predicate<String> wanted, String problem, Deadline deadline)
       throws InterruptedException {
-    // The last requests before the deadline have little time, so they may get no answer.
+    // Remember the last leader that was seen, for the error message. The last probes before the
+    // deadline have short timeouts, so they may get no answer.
     NodeStatus leader = null;
     while (true) {
       leader =

@@ -22,7 +22,10 @@ import toystore.toyctl.cluster.ParallelTasks;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
-/** Reads the {@link NodeChanges} of a running store, and reports further ones to its replicas. */
+/**
+ * Reads the record of added and removed nodes ({@link NodeChanges}) from the replicas of a running
+ * store, and sends them new additions and removals.
+ */
 public final class NodeChangesClient {
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
@@ -35,16 +38,21 @@ public final class NodeChangesClient {
     this.client = client;
   }
 
-  /** Returns the settings with all changes that the replicas know. */
+  /**
+   * Returns the settings, updated with all additions and removals of nodes that any reachable
+   * replica has recorded.
+   */
   public StoreConfig fetch() throws InterruptedException {
     return config.withChanges(
         readAll().values().stream().reduce(NodeChanges.NONE, NodeChanges::and));
   }
 
   /**
-   * Reports the changes in the settings to each replica that answers, and then records them on this
-   * host. Other nodes get them from these replicas. All commands tell the replicas in the same
-   * order, so the first replica refuses the later one of two changes that contradict each other.
+   * Sends the node changes in the settings to each replica that answers, and then records them in
+   * this host's data directory. The remaining nodes fetch the changes from these replicas.
+   *
+   * <p>All commands contact the replicas in the same order. If two commands make contradictory
+   * changes, the first replica therefore refuses the later change.
    */
   void publish(Path data) throws IOException, InterruptedException {
     for (Node replica : readAll().keySet()) {
@@ -55,8 +63,9 @@ public final class NodeChangesClient {
   }
 
   /**
-   * Tells a replica at once that it was removed, so that it stops in order. Ratis soon closes the
-   * log of a removed member, at which the node would halt with all nodes that share its process.
+   * Tells a replica at once that it was removed, so that it shuts down cleanly. Otherwise the
+   * engine Ratis would soon close the removed member's Raft log. The node would then halt, together
+   * with all nodes that run in the same process.
    */
   void dismiss(Node removed) throws InterruptedException {
     try {
@@ -66,11 +75,14 @@ public final class NodeChangesClient {
               NodeCalls.LEARN_NODE_CHANGES.with(config.topology().changes()),
               PROBE_TIMEOUT);
     } catch (IOException _) {
-      // It has stopped, or learns of its removal from the others.
+      // The replica has already stopped, or it will learn of its removal from the other replicas.
     }
   }
 
-  /** The changes of each replica that answers, sorted by the name of the replica. */
+  /**
+   * Returns the node changes that each answering replica has recorded, sorted by the name of the
+   * replica.
+   */
   private Map<Node, NodeChanges> readAll() throws InterruptedException {
     Map<Node, NodeChanges> answers = new TreeMap<>(Comparator.comparing(Node::name));
     ParallelTasks.forEach(config.replicas(), this::read)
@@ -83,7 +95,9 @@ public final class NodeChangesClient {
   }
 
   private Optional<NodeChanges> read(Node replica) throws IOException, InterruptedException {
-    // A replica without a leader may have another history. If not, it asks the others later.
+    // Skip a replica that has no leader, because it may belong to another history of the store,
+    // such as the one before a restore. If it does belong to this history, it fetches the changes
+    // from the other replicas later.
     if (!(client.probe(replica, PROBE_TIMEOUT) instanceof ProbeResult.Answered probe)
         || probe.status().leader() == null) {
       return Optional.empty();

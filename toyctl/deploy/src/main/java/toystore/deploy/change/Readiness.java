@@ -9,7 +9,10 @@ import toystore.runtime.cluster.ProbeResult;
 import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
-/** Finds the nodes on which a change of the store cannot rely. */
+/**
+ * Finds the nodes that are not ready, so that a command can check them before it changes or
+ * restarts replicas.
+ */
 final class Readiness {
   private static final Duration READY_TIME = Duration.ofSeconds(5);
   private static final Duration POLL = Duration.ofMillis(100);
@@ -17,8 +20,8 @@ final class Readiness {
   private Readiness() {}
 
   /**
-   * The nodes that are not ready. If all nodes run, they get some time, because a node is not ready
-   * for a moment after each change of a leader.
+   * Returns the nodes that are not ready. If all nodes answer, it waits a few seconds for them to
+   * become ready, because a node is briefly not ready after each change of leader.
    */
   static List<Node> notReady(NodeClient client, List<Node> nodes, Duration probeTimeout)
       throws InterruptedException {

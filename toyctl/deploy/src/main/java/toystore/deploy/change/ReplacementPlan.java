@@ -11,9 +11,15 @@ import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
-/** Which nodes a new host gets, and which nodes of an old host they replace, if any. */
+/**
+ * The plan for adding a host to a store. It lists the nodes that the new host gets and, if the host
+ * replaces an old one, the old node that each new node replaces.
+ */
 public final class ReplacementPlan {
-  /** As in a new store, further hosts get no catalog replica. */
+  /**
+   * The number of catalog replicas at which a joining host gets no further one. A new store has the
+   * same limit.
+   */
   private static final int CATALOG_REPLICAS = 3;
 
   private final String newHost;
@@ -21,9 +27,11 @@ public final class ReplacementPlan {
   private final Map<Node, Node> successors = new LinkedHashMap<>();
 
   /**
-   * Plans a replacement, or the rest of an interrupted one. IPv6 addresses may have brackets.
+   * Plans the replacement of the host {@code from} by the host {@code to}, or the remaining steps
+   * of an interrupted replacement. IPv6 addresses may be given in brackets.
    *
-   * @param config the settings with all changes that the store knows
+   * @param config the settings, updated with all additions and removals of nodes that the store has
+   *     recorded
    */
   public ReplacementPlan(StoreConfig config, String from, String to) {
     String oldHost = withoutBrackets(from);
@@ -68,10 +76,11 @@ public final class ReplacementPlan {
   }
 
   /**
-   * Plans a further host, which replaces none, or the rest of an interrupted addition. Its nodes
-   * get the ports of the oldest nodes.
+   * Plans the addition of a host that replaces no other host, or the remaining steps of an
+   * interrupted addition. Each new node gets the ports of the oldest node with the same role.
    *
-   * @param config the settings with all changes that the store knows
+   * @param config the settings, updated with all additions and removals of nodes that the store has
+   *     recorded
    */
   public static ReplacementPlan joining(StoreConfig config, String host) {
     String newHost = withoutBrackets(host);
@@ -110,7 +119,10 @@ public final class ReplacementPlan {
     return nodes.stream().filter(node -> node.host().equals(host)).toList();
   }
 
-  /** The nodes that the new host gets, including those that an interrupted call has added. */
+  /**
+   * Returns the nodes that the new host gets, including those that an interrupted command has
+   * already added.
+   */
   public List<Node> newNodes() {
     return on(newHost, result.nodes()).stream()
         .filter(result.topology().changes().added()::contains)
@@ -122,14 +134,15 @@ public final class ReplacementPlan {
   }
 
   /**
-   * The successor of each node that the old host still has, or had before a recovery. Front ends
+   * Maps each node of the old host to the new node that replaces it. The old nodes are those that
+   * the host still has, or those that it had before {@code toyctl recover} removed them. Front ends
    * come last.
    */
   public Map<Node, Node> successors() {
     return Collections.unmodifiableMap(successors);
   }
 
-  /** The settings after the replacement. */
+  /** Returns the settings as they will be after the replacement. */
   public StoreConfig result() {
     return result;
   }

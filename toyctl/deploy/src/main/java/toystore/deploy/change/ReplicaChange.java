@@ -35,25 +35,37 @@ import toystore.toyctl.cluster.process.NodePorts;
 /**
  * Adds one replica to a running store, or removes one, while clients use the store.
  *
- * <p>The data directory records a new replica before the replica becomes a member, and forgets a
- * removed one last. So the recorded replicas always include all members, and each step can be
- * repeated after this program was killed.
+ * <p>A new replica is recorded in the data directory before it becomes a member of its group. A
+ * removed replica is deleted from that record only in the last step. So the recorded replicas
+ * always include all members, and each step can be repeated after toyctl was killed.
  */
 public final class ReplicaChange {
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
-  /** Longer than the leader works on one request. */
+  /**
+   * The time limit for a request to change the members. It is longer than the time for which the
+   * leader works on one such request.
+   */
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(15);
 
-  /** The status codes of a leader that may be able to change the members soon. */
+  /**
+   * The HTTP status codes of temporary refusals, after which a request to change the members is
+   * retried.
+   */
   private static final Set<Integer> MAY_SUCCEED_LATER = Set.of(409, 421, 503);
 
-  /** With less time, a search for the leader could report that there is none although one leads. */
+  /**
+   * The least time that must remain for another search for the leader. A shorter search could
+   * wrongly report that the group has no leader.
+   */
   private static final Duration SHORTEST_SEARCH = Duration.ofSeconds(1);
 
   private static final Duration POLL = Duration.ofMillis(100);
 
-  /** With fewer replicas, the store would lose orders with the loss of one more disk. */
+  /**
+   * The fewest replicas that must remain in a group after a removal. With fewer, the loss of a
+   * single disk would lose orders.
+   */
   private static final int FEWEST_REPLICAS = 2;
 
   private final StoreConfig config;
@@ -66,7 +78,7 @@ public final class ReplicaChange {
   /**
    * Creates an object for one change.
    *
-   * @param config the settings, which name the replica that is added or removed
+   * @param config the settings, which must list the replica that is added or removed
    * @param progress receives a sentence after each step
    */
   public ReplicaChange(
@@ -84,15 +96,15 @@ public final class ReplicaChange {
   }
 
   /**
-   * Starts a new replica. The replica becomes a member after it has nearly all orders. Does nothing
-   * that an interrupted earlier call has already done.
+   * Starts a new replica, and adds it to its group. The replica becomes a member once it has nearly
+   * caught up with the leader. Steps that an interrupted earlier call has completed are skipped.
    *
    * @return the names of all members
    */
   public List<String> add(Node added, Deadline deadline) throws IOException, InterruptedException {
     requireCertificate(added);
-    // A new replica cannot be told from one that has lost its files. Such a replica joins only if
-    // all others take part.
+    // The group cannot distinguish a new replica from one that has lost its files. So a replica
+    // without files can join only while all other replicas are ready.
     List<Node> silent = notReady(others(added));
     if (!silent.isEmpty()) {
       List<String> names = silent.stream().map(Node::name).toList();
@@ -123,14 +135,18 @@ public final class ReplicaChange {
   }
 
   /**
-   * Whether all hosts learn by themselves that this replica is added or removed. Other order
-   * replicas are recorded by a command on each host, so that their names can be used again.
+   * Returns whether all hosts learn automatically, through {@link NodeChanges}, that this replica
+   * is added or removed. This is true for catalog replicas, and for replicas that {@code
+   * NodeChanges} already lists as added.
+   *
+   * <p>For any other order replica, the user must run the command on each host. In return, its name
+   * can be used again after a removal, which {@code NodeChanges} does not allow.
    */
   public static boolean reachesAllHosts(StoreConfig config, Node replica) {
     return replica.role() == Role.CATALOG || config.topology().changes().added().contains(replica);
   }
 
-  /** "order replicas" or "catalog replicas". */
+  /** Returns "order replicas" or "catalog replicas", for messages. */
   public static String groupName(Role role) {
     return NodeLauncher.roleName(role) + " replicas";
   }
@@ -143,7 +159,10 @@ public final class ReplicaChange {
     }
   }
 
-  /** Ends the membership of a replica. If it leads, another one leads first. */
+  /**
+   * Removes a replica from its group. If the replica is the leader, the leadership is first moved
+   * to another member.
+   */
   void leaveGroup(Node removed, Deadline deadline) throws InterruptedException {
     requireMajorityWithout(removed);
     boolean answers = client.probe(removed, PROBE_TIMEOUT) instanceof ProbeResult.Answered;
@@ -176,7 +195,8 @@ public final class ReplicaChange {
     // Until the lock is released, no other command can start the replica.
     try (Closeable _ = new RunFiles(data).lock(deadline)) {
       requireStopped(removed);
-      // Another command may have added the replica again before it stopped.
+      // Remove the replica from its group a second time, because another command may have added it
+      // again before it stopped.
       List<String> members =
           change("remove", removed, Deadline.in(deadline.atMost(REQUEST_TIMEOUT)));
       DataWipe.node(data, removed.name());
@@ -225,7 +245,8 @@ public final class ReplicaChange {
   }
 
   private void requireMajorityWithout(Node removed) throws InterruptedException {
-    // The settings can also name replicas that are not members yet, or no longer.
+    // Count only voting members. The settings can also list replicas that have not joined yet or
+    // have already left.
     List<GroupMember> members =
         new GroupMemberReader(config, client)
             .read(removed.role()).stream()
@@ -259,7 +280,10 @@ public final class ReplicaChange {
     }
   }
 
-  /** Front ends must be able to reach the new replica before it can lead. */
+  /**
+   * Waits until a running front end lists the new replica among the store's nodes. Front ends must
+   * be able to reach the replica before it can become the leader.
+   */
   private void awaitKnownTo(Node frontEnd, Node added, Deadline deadline)
       throws InterruptedException {
     Deadline limitForOtherHosts = Deadline.in(deadline.atMost(REQUEST_TIMEOUT));
@@ -303,7 +327,10 @@ public final class ReplicaChange {
     }
   }
 
-  /** Asks the leader to change the members, until it has done so. */
+  /**
+   * Asks the leader to add or remove a member, and retries until it succeeds or the deadline
+   * passes. Returns the names of the resulting members.
+   */
   private List<String> change(String action, Node node, Deadline deadline)
       throws InterruptedException {
     Node leader = config.node(leadership.awaitLeader(node.role(), deadline));

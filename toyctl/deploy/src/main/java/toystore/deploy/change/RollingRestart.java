@@ -19,13 +19,18 @@ import toystore.toyctl.cluster.process.Cluster;
 import toystore.toyctl.cluster.process.ReadyNode;
 
 /**
- * Restarts the nodes of a store while clients use it. In each group, the leader comes last, and
- * another member leads before it stops. Each node must have caught up before the next one stops. If
- * a node does not come back, the others continue to run. Nodes that share a process restart first,
- * and together.
+ * Restarts the nodes of a store one at a time, while clients use the store.
+ *
+ * <p>In each group, the leader restarts last, after it has handed the leadership to another member.
+ * Each node must have caught up before the next one stops. If a node does not come back, the
+ * restart ends and the remaining nodes keep running. Nodes that run in the same process restart
+ * together, before all other nodes.
  */
 public final class RollingRestart {
-  /** Nodes are not ready for a moment whenever a leader changes, also in a planned transfer. */
+  /**
+   * How long to wait for nodes that are not ready. Nodes are briefly not ready whenever a leader
+   * changes, even in a planned transfer.
+   */
   private static final Duration ELECTION_TIME = Duration.ofSeconds(3);
 
   private static final Duration PAUSE = Duration.ofMillis(100);
@@ -33,10 +38,16 @@ public final class RollingRestart {
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(30);
 
-  /** After this time, the restart continues even if the node with the highest id does not lead. */
+  /**
+   * How long to wait for the member with the highest id to take over the leadership after its
+   * restart. After this time, the rolling restart continues anyway.
+   */
   private static final Duration TAKEOVER_TIME = Duration.ofSeconds(15);
 
-  /** The front ends come last, because they need the other nodes. */
+  /**
+   * The sequence in which the roles restart. The front ends come last, because they depend on the
+   * other nodes.
+   */
   private static final List<Role> ORDER = List.of(Role.ORDER, Role.CATALOG, Role.FRONTEND);
 
   private final StoreConfig config;
@@ -46,6 +57,8 @@ public final class RollingRestart {
   private final Consumer<String> progress;
 
   /**
+   * Creates an object for one rolling restart.
+   *
    * @param progress receives a sentence after each restart
    */
   public RollingRestart(
@@ -97,8 +110,9 @@ public final class RollingRestart {
   }
 
   /**
-   * The node with the highest id that does not lead, or the leader if no other node is left. The
-   * first of these nodes will take over from the leader, and so has the most time to warm up.
+   * Chooses the next node to restart: the follower with the highest id, or the leader if no other
+   * node is left. The follower with the highest id will later take over from the leader, so
+   * restarting it first gives it the most time to warm up.
    */
   private Node next(List<Node> left, Duration time) throws InterruptedException {
     Role role = left.getFirst().role();
@@ -125,20 +139,26 @@ public final class RollingRestart {
     List<ReadyNode> ready = cluster.restart(unit, stopTime, startTime, progress);
     for (Node node : inGroups) {
       if (config.nodes(node.role()).stream().allMatch(other -> other.id() <= node.id())) {
-        // This node takes over leadership soon. If the next node stopped at that moment, clients
-        // would wait for both changes.
+        // This node has the highest id, so it will soon take over the leadership. Wait for that. If
+        // the next node stopped at the same time, clients would be delayed by both events.
         leadership.waitWhileOtherLeads(node, Deadline.in(TAKEOVER_TIME));
       }
     }
     return ready;
   }
 
-  /** The nodes of the same role that continue to run. */
+  /**
+   * Returns the nodes that have the same role as {@code node} and keep running while the nodes in
+   * {@code unit} restart.
+   */
   private List<Node> others(Node node, List<Node> unit) {
     return config.nodes(node.role()).stream().filter(other -> !unit.contains(other)).toList();
   }
 
-  /** If one node is down already, its group might not work without another one. */
+  /**
+   * Fails unless all these nodes are ready. If one node is already down, stopping a second one
+   * could make their group unavailable.
+   */
   private void requireReady(List<Node> wanted) throws InterruptedException {
     Deadline deadline = Deadline.in(ELECTION_TIME);
     List<Node> waiting = Readiness.notReady(client, wanted, PROBE_TIMEOUT);

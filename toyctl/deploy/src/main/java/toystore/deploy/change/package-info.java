@@ -1,4 +1,7 @@
-/** Changes a store while it serves clients: moves leadership, and restarts all nodes. */
+/**
+ * Changes a store while it serves clients: adds and removes replicas and hosts, moves leadership,
+ * and restarts nodes.
+ */
 @NullMarked
 package toystore.deploy.change;
 

@@ -27,7 +27,10 @@ import toystore.toyctl.cli.extension.AddOn;
 import toystore.toyctl.cli.usage.ListedCommand;
 import toystore.toyctl.cluster.status.MonitoringService;
 
-/** The commands for servers and hosts, and the control of Prometheus and Grafana. */
+/**
+ * The toyctl add-on for deployment. It provides the commands for servers and hosts, and starts and
+ * stops Prometheus and Grafana.
+ */
 public final class DeployAddOn implements AddOn {
   private static final Duration MONITORING_TIMEOUT = Duration.ofSeconds(30);
 

@@ -1,4 +1,4 @@
-/** The entry of the add-on for servers and hosts. */
+/** The entry point of the toyctl add-on for servers and hosts. */
 @NullMarked
 package toystore.deploy.cli;
 

@@ -32,18 +32,23 @@ import toystore.toyctl.cluster.verify.Verifier;
 import toystore.toyctl.cluster.verify.VerifyReport;
 
 /**
- * Moves the logs of all replicas of this host to another engine.
+ * Converts the Raft logs of all replicas on this host to another engine.
  *
- * <p>Each replica gets a copy of its own log with the same votes and entries. Therefore it does not
- * matter in which order the replicas change, and a replica that changes later than the others only
- * lags behind them. While the file {@link EngineChange} exists, no replica starts. After an
- * interruption, the same call completes the change, and a call with the previous engine undoes it.
+ * <p>Each replica gets a copy of its own Raft log in the new format, with the same votes and
+ * entries. So it does not matter in which order the replicas are converted. A replica that is
+ * converted later than the others merely lags behind them.
+ *
+ * <p>No replica starts while the marker file of {@link EngineChange} exists. After an interruption,
+ * repeating the call completes the conversion, and a call with the previous engine undoes it.
  */
 public final class EngineConverter {
   private static final Duration START_TIME = Duration.ofMinutes(2);
   private static final Duration STOP_TIME = Duration.ofSeconds(30);
 
-  /** Copying a log takes seconds. The time limit only ends a process that hangs. */
+  /**
+   * The time limit for converting the Raft logs. Copying a Raft log takes seconds, so the limit
+   * only serves to end a process that hangs.
+   */
   private static final Duration MOVE_TIME = Duration.ofMinutes(10);
 
   private final StoreConfig config;
@@ -55,7 +60,7 @@ public final class EngineConverter {
   private final Consumer<String> progress;
 
   /**
-   * Creates an object that changes nothing yet.
+   * Creates a converter.
    *
    * @param configFile the settings file of the user, or null if there is none
    * @param timeout the time limit for each step of a verification
@@ -106,10 +111,11 @@ public final class EngineConverter {
   }
 
   /**
-   * Moves the logs, and records the new engine. The replicas must be stopped.
+   * Converts the Raft logs, and records the new engine in the data directory. The replicas must be
+   * stopped.
    *
-   * @throws ToyctlException if a log cannot be moved; then no replica starts until a later call has
-   *     succeeded
+   * @throws ToyctlException if a Raft log cannot be converted; then no replica starts until a later
+   *     call has succeeded
    */
   public void move(List<Node> replicas, Engine from, Engine to)
       throws IOException, InterruptedException {
@@ -133,10 +139,14 @@ public final class EngineConverter {
     }
   }
 
-  /** Returns a sentence for each replica whose log was not moved. */
+  /**
+   * Converts the Raft log of each replica in a process of its own. Returns an error message for
+   * each conversion that failed.
+   */
   private List<String> moveLogs(List<Node> replicas, Engine to)
       throws IOException, InterruptedException {
-    // A process that moves a log needs the libraries of both engines.
+    // A process that converts a Raft log needs the libraries of both engines, so launch it with the
+    // class path for Ratis, which has both.
     NodeLauncher launcher = launcher(Engine.RATIS, to);
     List<NodeProcess> processes = new ArrayList<>();
     List<String> failures = new ArrayList<>();
@@ -152,7 +162,7 @@ public final class EngineConverter {
         }
       }
     } finally {
-      // Ending a process in the middle is safe, like a crash.
+      // Killing an unfinished conversion is safe, because a conversion must survive a crash anyway.
       processes.forEach(moving -> moving.process().destroyForcibly());
     }
     return failures;
@@ -167,7 +177,7 @@ public final class EngineConverter {
         distribution.aotCaches());
   }
 
-  /** Deletes the logs that the replicas had before the change. */
+  /** Deletes the Raft logs that the replicas had before the conversion. */
   public void deletePreviousLogs(List<Node> replicas) throws IOException {
     for (Node node : replicas) {
       LogFiles.deletePrevious(data.resolve(node.name()));

@@ -30,7 +30,7 @@ public final class StoppedStore {
   }
 
   /**
-   * Returns if the store is stopped.
+   * Checks that the store is stopped.
    *
    * @throws ToyctlException if a node or the supervisor runs
    */
@@ -62,7 +62,8 @@ public final class StoppedStore {
     }
     try {
       ProbeResult probe = client.probe(node, PROBE_TIMEOUT);
-      // A host that is switched off does not answer, and runs no node.
+      // A remote node that does not answer counts as stopped, because its host may be switched off.
+      // A local node that gives no valid answer in time counts as running.
       return probe instanceof ProbeResult.Answered
           || (probe instanceof ProbeResult.Silent && NodePorts.isLocal(node));
     } catch (InterruptedException e) {

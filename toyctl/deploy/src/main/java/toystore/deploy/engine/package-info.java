@@ -1,4 +1,4 @@
-/** Moves a stopped store to another engine of the replicated logs. */
+/** Converts the Raft logs of a stopped store to another engine. */
 @NullMarked
 package toystore.deploy.engine;
 

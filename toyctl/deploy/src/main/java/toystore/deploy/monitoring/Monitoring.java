@@ -18,8 +18,8 @@ import toystore.toyctl.cluster.process.DetachedProcess;
 import toystore.toyctl.cluster.status.MonitoringService;
 
 /**
- * Prometheus, which collects the metrics of a store, and Grafana, which shows them. Both run on
- * this host and keep their files below the data directory of the store.
+ * Starts and stops Prometheus, which collects the metrics of a store, and Grafana, which shows
+ * them. Both run on this host and keep their files below the data directory of the store.
  */
 public final class Monitoring {
   private static final Duration RESTART_STOP_TIMEOUT = Duration.ofSeconds(10);
@@ -43,14 +43,18 @@ public final class Monitoring {
     this.grafana = new MonitoringProcess(data, MonitoringData.GRAFANA, 3000, "/api/health");
   }
 
-  /** Whether a user has started the programs and not stopped them. */
+  /**
+   * Returns whether a user has started either program and has not stopped it, even if its process
+   * has ended since.
+   */
   public boolean isWanted() {
     return prometheus.isWanted() || grafana.isWanted();
   }
 
   /**
-   * Starts the programs that are installed and do not run. Restarts them if their settings are
-   * outdated, because they would keep the alerts and dashboards of the release before.
+   * Starts each program that is installed and not running. If the generated settings are outdated,
+   * it also restarts the running programs, which would otherwise keep the alerts and dashboards of
+   * the previous release.
    *
    * @param home the directory that contains config/ and grafana/
    * @param path the directories in which to look for the programs, as in the variable PATH
@@ -158,8 +162,8 @@ public final class Monitoring {
   private static MonitoringProcess.Command grafanaCommand(
       Path program, MonitoringFiles files, int port) throws IOException {
     Path home = grafanaHome(program);
-    // A package puts a wrapper on the PATH, which passes settings that only Grafana's user can
-    // read.
+    // Prefer the real executable. Grafana's system package puts a wrapper script on the PATH, and
+    // that script passes settings files that only the user "grafana" can read.
     Path unwrapped = home.resolve("bin/grafana");
     Path executable = Files.isExecutable(unwrapped) ? unwrapped : program;
     List<String> words = new ArrayList<>(List.of(executable.toString()));
@@ -167,7 +171,8 @@ public final class Monitoring {
       words.add("server");
     }
     words.addAll(List.of("--homepath", home.toString()));
-    // Grafana writes few messages, and only to the log of which toyctl limits the size.
+    // Make Grafana log only warnings and errors, and only to its console. That output goes to a log
+    // file whose size toyctl limits.
     Map<String, String> environment =
         new HashMap<>(Map.of("GF_LOG_MODE", "console", "GF_LOG_LEVEL", "warn"));
     environment.put("GF_PATHS_LOGS", files.grafanaData().resolve("log").toString());
@@ -177,8 +182,9 @@ public final class Monitoring {
     if (!complete) {
       environment.put("GF_PLUGINS_DISABLE_PLUGINS", NEEDLESS_PLUGINS);
     }
-    // Grafana's administrator has a password that everybody knows, so nobody may log in. A web page
-    // that points its own name at this computer gets only a redirect.
+    // Disable all logins, because Grafana's administrator has a well-known default password. Also
+    // enforce the domain against DNS rebinding: a web page that points its own host name at this
+    // computer gets only a redirect.
     environment.put("GF_AUTH_BASIC_ENABLED", "false");
     environment.put("GF_AUTH_DISABLE_LOGIN_FORM", "true");
     environment.put("GF_SERVER_DOMAIN", "127.0.0.1");
@@ -207,8 +213,9 @@ public final class Monitoring {
   }
 
   /**
-   * From Grafana 13.2 on, the data source for Prometheus is a separate plugin. Homebrew's package
-   * lacks it, so that Grafana must download it.
+   * Returns whether this installation of Grafana includes the data source for Prometheus. From
+   * Grafana 13.2 on, it is a separate plugin. Homebrew's package lacks the plugin, so Grafana must
+   * then download it.
    */
   private static boolean hasPrometheusPlugin(Path home) {
     return Stream.of("public/app/plugins/datasource", "data/plugins-bundled")
@@ -224,7 +231,7 @@ public final class Monitoring {
         .orElseThrow(() -> new IOException("no conf/defaults.ini was found for " + program));
   }
 
-  /** The programs that run now. */
+  /** Returns the programs that are running. */
   public List<MonitoringService> running() {
     List<MonitoringService> running = new ArrayList<>();
     prometheus

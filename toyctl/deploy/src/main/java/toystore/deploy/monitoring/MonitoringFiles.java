@@ -30,8 +30,10 @@ final class MonitoringFiles {
   private final Path directory;
 
   /**
+   * Creates a writer for the given store.
+   *
    * @param home the directory that contains config/ and grafana/
-   * @param directory receives the written files and the data of both programs
+   * @param directory the directory for the generated files and for the data of both programs
    */
   MonitoringFiles(StoreConfig config, Path home, Path directory) {
     this.config = config;
@@ -83,7 +85,11 @@ final class MonitoringFiles {
     return Files.writeString(prometheusConfigFile(), prometheusConfig(), UTF_8);
   }
 
-  /** Whether the written configuration is that of another installation, or of other settings. */
+  /**
+   * Returns whether the Prometheus configuration on disk differs from the one that would be written
+   * now. That happens if another installation of toyctl wrote it, or if the store's settings have
+   * changed.
+   */
   boolean isOutdated() throws IOException {
     Path file = prometheusConfigFile();
     return Files.exists(file) && !Files.readString(file).equals(prometheusConfig());
@@ -108,13 +114,17 @@ final class MonitoringFiles {
         + "    file_sd_configs:\n      - files: ["
         + quoted(targetsFile())
         + "]\n"
-        // The release makes the file outdated at each upgrade, so that Grafana restarts too.
+        // Include the release number, so that each upgrade makes this file outdated. That restarts
+        // Grafana as well as Prometheus.
         + "# Written by release "
         + ReleaseCheck.RELEASE
         + ".\n";
   }
 
-  /** The settings with which Prometheus reads the metrics of nodes that have certificates. */
+  /**
+   * Returns the TLS settings with which Prometheus reads the metrics of the nodes, or an empty
+   * string if the store has no certificates.
+   */
   private String encryption() {
     if (!config.security().encrypted()) {
       return "";
@@ -149,7 +159,7 @@ final class MonitoringFiles {
     Files.writeString(file, text, UTF_8);
   }
 
-  /** A path as a string of YAML. */
+  /** Returns a path as a quoted YAML string. */
   private static String quoted(Path path) {
     return "'" + path.toString().replace("'", "''") + "'";
   }

@@ -18,7 +18,10 @@ import toystore.toyctl.cluster.datadir.RunFile;
 import toystore.toyctl.cluster.datadir.RunFiles;
 import toystore.toyctl.cluster.process.DetachedProcess;
 
-/** Starts and stops one program that observes the store, on a free port of the loopback address. */
+/**
+ * Starts and stops one monitoring program (Prometheus or Grafana), on a free port of the loopback
+ * address.
+ */
 final class MonitoringProcess {
   private static final int ATTEMPTS = 3;
   private static final Duration POLL = Duration.ofMillis(50);
@@ -31,7 +34,9 @@ final class MonitoringProcess {
   private final String readyPath;
 
   /**
-   * @param usualPort the port that users expect; another one is used if it is in use
+   * Creates an object for one program, without starting the program.
+   *
+   * @param usualPort the port that users expect. If it is taken, the program gets any free port
    * @param readyPath a path whose response has status 200 once the program is ready
    */
   MonitoringProcess(Path data, String name, int usualPort, String readyPath) {
@@ -51,12 +56,15 @@ final class MonitoringProcess {
     Command forPort(int port) throws IOException;
   }
 
-  /** The address of the running program, or empty if it does not run. */
+  /** Returns the address of the running program, or empty if it does not run. */
   Optional<String> url() {
     return runs.helper(name).filter(run -> run.process().isPresent()).map(RunFile::url);
   }
 
-  /** Whether a user has started the program and not stopped it. */
+  /**
+   * Returns whether a user has started the program and has not stopped it, even if its process has
+   * ended since.
+   */
   boolean isWanted() {
     return runs.helper(name).isPresent();
   }
@@ -84,12 +92,15 @@ final class MonitoringProcess {
       if (awaitReady(process, url, deadline)) {
         return url;
       }
-      // Another process may have taken the port since the check. Then another port may be free.
+      // The program has exited, perhaps because another process took the port after it was found to
+      // be free. Try again with another port.
     }
     throw new IOException(name + " ended at once; see " + log);
   }
 
-  /** Returns false if the process has ended. */
+  /**
+   * Waits until the program is ready, and returns true. Returns false if its process ends first.
+   */
   private boolean awaitReady(Process process, String url, Deadline deadline)
       throws IOException, InterruptedException {
     try (ApiHttpClient http = new ApiHttpClient()) {

@@ -69,6 +69,9 @@ public final class DrawCheck {
   public enum Verdict {
     /** There was a draw, no checkout was ahead of the drawn ones, and no violation was found. */
     FOLLOWED,
+    /**
+     * A checkout was wrongly overtaken, or a later draw changed a position from an earlier draw.
+     */
     VIOLATED,
     /**
      * The events are not sufficient to rebuild the queue, or to decide whether its order was
@@ -152,6 +155,11 @@ public final class DrawCheck {
     final long enteredMs;
     final SortedMap<String, Integer> basket;
     long rank;
+
+    /**
+     * The time from which overtaking this checkout is no violation, because the checkout expired
+     * soon afterwards. It is {@code Long.MAX_VALUE} if the checkout did not expire.
+     */
     long doubtfulFromMs = Long.MAX_VALUE;
 
     /**

@@ -9,11 +9,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the service keeps its backups.
+ * The target in which the store's systemd service keeps its backups.
  *
  * @param place the directory, or the address of a bucket
- * @param mountPoint must be mounted, or else the backups would go to the local disk below it
- * @param credentials the file with the access to the bucket, or null for a directory
+ * @param mountPoint the mount point of the directory's file system. It must be mounted, or the
+ *     backups would be written to the local disk underneath it
+ * @param credentials the file with the credentials for the bucket, or null for a directory
  */
 record BackupShare(String place, Path mountPoint, @Nullable Path credentials) {
   private static final Path MOUNTS = Path.of("/proc/self/mounts");
@@ -23,8 +24,12 @@ record BackupShare(String place, Path mountPoint, @Nullable Path credentials) {
   }
 
   /**
-   * Returns this share with its present mount point, unless it knows a closer one that is not
-   * mounted now. This method does not touch the share, which may hang.
+   * Returns this target with the mount point under which its directory currently lies. If the
+   * existing mount point is deeper, it is kept, because its file system may just not be mounted at
+   * present.
+   *
+   * <p>This method reads only the mount table. It does not access the directory, because an access
+   * to a network file system can hang.
    */
   BackupShare asMounted() throws IOException {
     if (credentials != null || !Files.exists(MOUNTS)) {

@@ -34,7 +34,7 @@ import toystore.toyctl.cluster.doctor.ProxyChecks;
           + " hosts use the same file."
     })
 public final class ConfigInitCommand extends ToyctlCommand {
-  /** More catalog replicas than this number are not possible. */
+  /** The largest number of catalog replicas that the settings allow. */
   private static final int MAX_CATALOG_REPLICAS = 3;
 
   private static final int MAX_HOSTS = 7;
@@ -79,7 +79,9 @@ public final class ConfigInitCommand extends ToyctlCommand {
               + " can reach the front end without TLS, at a socket in the directory proxy beside the file.")
   private @Nullable String proxyUser;
 
-  /** When the catalog refills sold-out products. */
+  /**
+   * The values of {@code --restock}, which says whether the catalog may refill sold-out products.
+   */
   enum Restock {
     AUTO,
     NEVER
@@ -199,8 +201,9 @@ public final class ConfigInitCommand extends ToyctlCommand {
   }
 
   /**
-   * Continues the section {@code cache}. All hosts use the same ports, so that their firewalls need
-   * the same rules.
+   * Returns the YAML for a store with explicit hosts. The text is appended directly after the
+   * section {@code cache}, so its first lines can still belong to that section. All hosts get the
+   * same ports, so that their firewalls can have the same rules.
    */
   private String hostSettings(Path path, List<String> hosts, int catalogs) {
     StringBuilder nodes = new StringBuilder();
@@ -212,7 +215,9 @@ public final class ConfigInitCommand extends ToyctlCommand {
       nodes.append(node("order", id, "-" + id, host, 2));
       nodes.append(node("frontend", id, id == 1 ? "" : "-" + id, host, 3));
     }
-    // One server has no other host to wait for, and a longer lease outlasts more of its pauses.
+    // With several hosts, a short lease shortens the wait after the loss of a host. A single server
+    // never waits for a lost host, so it keeps the longer default lease, which expires less often
+    // when the server pauses.
     String lease =
         oneServer
             ? ""
@@ -251,7 +256,10 @@ public final class ConfigInitCommand extends ToyctlCommand {
         .formatted(lease, nodes, jvm, beside(path, "certificates"), proxy);
   }
 
-  /** The path of a directory beside the settings, for single quotes in YAML. */
+  /**
+   * Returns the path of a directory beside the settings file, escaped for a single-quoted YAML
+   * string.
+   */
   private static String beside(Path settings, String directory) {
     return settings.resolveSibling(directory).toString().replace("'", "''");
   }

@@ -40,7 +40,10 @@ import toystore.toyctl.cluster.process.NodePorts;
       "There, 'tar -xf FILE -C /' puts them at the same paths as here."
     })
 public final class ConfigPackCommand extends ToyctlCommand {
-  /** The files in config/ that the distribution brings. The user's own ones may have secrets. */
+  /**
+   * Matches the files in config/ that come with the distribution. Only these are made readable for
+   * everybody, because the user's own files there may contain secrets.
+   */
   private static final Pattern SHIPPED =
       Pattern.compile(
           "toystore[.]yaml|catalog[.]csv|logging.*[.]properties|prometheus-rules.*|Caddyfile|nginx[.]conf|profiles/.*");
@@ -117,7 +120,8 @@ public final class ConfigPackCommand extends ToyctlCommand {
     if (replaced == null) {
       ReplacementPlan plan = ReplacementPlan.joining(present, hosts.getFirst());
       for (Node node : plan.newNodes()) {
-        // A proxy expects the same name from all front ends.
+        // Copy the additional host names from the certificate of an existing node with the same
+        // role, because a proxy expects all front ends to present the same name.
         issuer.issue(node, furtherNames(issuer, present.nodes(node.role()).getLast()));
       }
       return plan.result();
@@ -129,7 +133,10 @@ public final class ConfigPackCommand extends ToyctlCommand {
     return plan.result();
   }
 
-  /** Clients may know a front end under other names than its host. */
+  /**
+   * Returns the host names in a node's certificate, except the node's own host. Clients may reach a
+   * front end under these additional names.
+   */
   private static List<String> furtherNames(CertsCommand.Issuer issuer, Node node)
       throws IOException {
     List<String> names = new ArrayList<>(issuer.authority.hostsOf(node.name()));
@@ -137,7 +144,11 @@ public final class ConfigPackCommand extends ToyctlCommand {
     return names;
   }
 
-  /** The files of the data directory that say what the settings file of a changed store lacks. */
+  /**
+   * Returns the files of the data directory that other hosts need in addition to the settings file.
+   * They are needed for a new host, and after a restore or a change of the store's nodes, because
+   * the settings file alone may then not describe the store. Otherwise the list is empty.
+   */
   private List<Path> recordedFiles() {
     Path data = context.dataDirectory();
     return !isForNewHost()
@@ -163,13 +174,17 @@ public final class ConfigPackCommand extends ToyctlCommand {
     return chosen;
   }
 
-  /** The files that all hosts get. The value says whether everybody may read the file. */
+  /**
+   * Returns the files that all hosts get. Each file is mapped to whether it is made readable for
+   * everybody.
+   */
   private Map<Path, Boolean> commonFiles(CertsCommand.Issuer issuer) throws IOException {
     Map<Path, Boolean> files = new HashMap<>();
     Path config = context.distribution().home().resolve("config");
     for (Path part : context.distribution().parts()) {
       try (Stream<Path> all = Files.walk(part, FileVisitOption.FOLLOW_LINKS)) {
-        // A user may keep keys, their temporary files, or the archives of other hosts in config/.
+        // Skip hidden, .pem and .tar files. A user may keep private keys, temporary files with
+        // private keys, or the tar files for other hosts in config/.
         all.filter(Files::isRegularFile)
             .filter(file -> !file.getFileName().toString().matches("[.].*|.*[.](pem|tar).*"))
             .forEach(file ->
@@ -179,7 +194,9 @@ public final class ConfigPackCommand extends ToyctlCommand {
                         || SHIPPED.matcher(part.relativize(file).toString()).matches()));
       }
     }
-    // A service becomes the owner of the directories of the data and of the certificates.
+    // The user of the systemd service must be able to read the settings file. So make the file
+    // readable for everybody, unless it lies in the data directory or the certificate directory.
+    // That user becomes the owner of those two directories.
     Path settings = settingsFile(issuer.config).toAbsolutePath().normalize();
     files.put(
         settings,
@@ -192,7 +209,10 @@ public final class ConfigPackCommand extends ToyctlCommand {
     return files;
   }
 
-  /** The settings file, which must describe the store unless recorded files go with it. */
+  /**
+   * Returns the path of the settings file. Fails if there is none. Also fails if the file alone
+   * does not describe the current store, unless the {@link #recordedFiles} are packed with it.
+   */
   private Path settingsFile(StoreConfig config) {
     Path given = context.configFile();
     Path file = given == null ? RememberedSettings.file(context.dataDirectory()) : given;
@@ -224,7 +244,8 @@ public final class ConfigPackCommand extends ToyctlCommand {
     CertificateFiles files = issuer.files;
     List<String> nodes =
         config.nodes().stream().filter(node -> node.host().equals(host)).map(Node::name).toList();
-    // tar and scp take a name with a colon for a file on another host.
+    // Replace the colons of an IPv6 address, because tar and scp treat a name with a colon as a
+    // file on another host.
     Path target = directory.resolve("toystore-" + host.replace(':', '-') + ".tar");
     try (HostArchive archive = new HostArchive(target, context.distribution().home())) {
       for (Path file : common.keySet()) {
@@ -240,7 +261,8 @@ public final class ConfigPackCommand extends ToyctlCommand {
         archive.add(files.of(node));
         lastExpiryMs = Math.max(lastExpiryMs, CertificateSummary.read(files.of(node)).expiryMs());
       }
-      // No metric shows the end of this certificate, so it outlasts those of the nodes.
+      // Make the operator certificate, which toyctl uses, outlast the certificates of the nodes,
+      // because no metric warns of its expiry.
       Duration validity = Duration.ofMillis(lastExpiryMs - System.currentTimeMillis()).plusDays(2);
       archive.addSecret(
           files.of(CertificateFiles.OPERATOR), issuer.authority.issueOperator(validity).bytes());

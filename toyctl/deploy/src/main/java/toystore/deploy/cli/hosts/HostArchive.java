@@ -15,8 +15,11 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
 /**
  * Writes a tar file that puts files at their absolute paths when it is unpacked in {@code /}. Only
- * this user can read it. It has no entries for the directories of keys and data, or outside the
- * distribution, so unpacking it changes none of these that exists.
+ * the user who runs toyctl can read the tar file.
+ *
+ * <p>The tar file has no entries for the directories that contain private keys or data, or for any
+ * directory outside the distribution. So unpacking it does not change the owner or permissions of
+ * such a directory if it already exists.
  */
 public final class HostArchive implements Closeable {
   private final Path target;
@@ -44,7 +47,10 @@ public final class HostArchive implements Closeable {
     copy(file, mode(file));
   }
 
-  /** Adds a file that only the archive has, and that only its owner may read. */
+  /**
+   * Adds a file with the given content, without writing it to that path on this host. After
+   * unpacking, only its owner can read it.
+   */
   public void addSecret(Path path, byte[] content) throws IOException {
     begin(name(path), 0600, FileTime.from(Instant.now()), content.length);
     tar.write(content);
@@ -52,14 +58,16 @@ public final class HostArchive implements Closeable {
   }
 
   /**
-   * Adds a file that the user of a service must be able to read, whatever the umasks of both hosts
-   * are. Its directories in the distribution get entries, so that this user can enter them.
+   * Adds a file that everybody can read after unpacking, regardless of the umasks of both hosts.
+   * This is for files that the user of the systemd service needs. The file's parent directories
+   * within the distribution get entries too, so that this user can enter them.
    */
   public void addForEverybody(Path file) throws IOException {
     for (Path directory = file.toAbsolutePath().normalize().getParent();
         directory != null && directory.startsWith(home) && directories.add(directory);
         directory = directory.getParent()) {
-      // With the dot at the end, tar follows a link of this name instead of replacing it.
+      // Because the name ends in "/./", tar follows an existing symbolic link to the directory
+      // instead of replacing the link.
       begin(name(directory) + "/./", 0755, Files.getLastModifiedTime(directory), 0);
       tar.closeArchiveEntry();
     }
@@ -88,7 +96,9 @@ public final class HostArchive implements Closeable {
     tar.putArchiveEntry(entry);
   }
 
-  /** Ends the archive, and gives it its name. */
+  /**
+   * Completes the tar file, and renames it atomically from its temporary name to its final name.
+   */
   public void finish() throws IOException {
     tar.close();
     Files.move(unfinished, target, StandardCopyOption.ATOMIC_MOVE);

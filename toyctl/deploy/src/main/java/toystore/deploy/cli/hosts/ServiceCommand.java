@@ -39,7 +39,10 @@ import toystore.toyctl.cluster.doctor.ProxyChecks;
     synopsisSubcommandLabel = "(install | uninstall)",
     subcommands = {ServiceCommand.InstallCommand.class, ServiceCommand.UninstallCommand.class})
 public final class ServiceCommand {
-  /** The directory of the unit file. */
+  /**
+   * The option {@code --directory}, with methods that read and write the systemd unit files in that
+   * directory.
+   */
   static final class UnitDirectory {
     @Option(
         names = "--directory",
@@ -56,7 +59,10 @@ public final class ServiceCommand {
           && SystemdUnit.otherStore(Files.readString(file()), data).isEmpty();
     }
 
-    /** Where the installed service puts the backups of this store, or null. */
+    /**
+     * Returns the backup target of the installed service. Returns null if no service with backups
+     * is installed for this data directory.
+     */
     @Nullable BackupShare backupsOf(Path data) throws IOException {
       Path job = directory.resolve(SystemdTimer.BACKUP.serviceFile());
       return Files.exists(job) && serves(data)
@@ -64,10 +70,14 @@ public final class ServiceCommand {
           : null;
     }
 
-    /** Writes these files, and deletes those of other jobs. */
+    /**
+     * Writes these unit files, given as contents by file name. Deletes the unit files of the backup
+     * and renewal jobs that are not among them.
+     */
     void replace(Map<String, String> files) throws IOException {
       for (Map.Entry<String, String> file : files.entrySet()) {
-        // systemd would take a file that a hard reset has emptied for a masked unit.
+        // Write the file atomically and durably. A power loss could otherwise leave it empty, and
+        // systemd treats an empty unit file as a masked unit.
         DurableFiles.replace(
             directory.resolve(file.getKey()), file.getValue().getBytes(StandardCharsets.UTF_8));
       }
@@ -79,7 +89,10 @@ public final class ServiceCommand {
       }
     }
 
-    /** A host has one service, so a command for one store can end that of another. */
+    /**
+     * Warns if the installed service belongs to another store. A host has only one such service, so
+     * installing or uninstalling it for this store removes the service of the other store.
+     */
     void warnOfOtherStore(CommandContext context) throws IOException {
       if (Files.exists(file())) {
         Path data = context.dataDirectory();
@@ -140,7 +153,8 @@ public final class ServiceCommand {
       Path backups = place == null || bucket != null ? null : LocalPath.of("--backups", place);
       requireBackupDirectory(backups);
       StoreConfig config = context.settings().load();
-      // The program find, which changes the owner of the files, does not follow symbolic links.
+      // Resolve symbolic links. The service runs "find" to change the owner of the files in this
+      // directory, and find does not follow links.
       Path data = Files.createDirectories(context.dataDirectory()).toRealPath();
       List<String> options = new ArrayList<>(List.of("--data", data.toString()));
       Path settings = context.configFile();
@@ -191,7 +205,8 @@ public final class ServiceCommand {
         if (before != null && !before.place().equals(target.place())) {
           Files.deleteIfExists(data.resolve(notes.copy(before.place()).fileName()));
         }
-        // An updater that never starts must be missed.
+        // Write an initial status note for the continuous backup, so that the backup is reported as
+        // overdue even if its process never starts.
         notes.note(notes.copy(target.place()));
       }
       output.outcome(
@@ -211,7 +226,11 @@ public final class ServiceCommand {
       return ExitCode.OK;
     }
 
-    /** Creates the directory of the proxy's sockets, if any, which the confined nodes could not. */
+    /**
+     * Creates and returns the directory for the sockets through which a proxy reaches the front
+     * ends. The nodes could not create it themselves, because systemd restricts where they may
+     * write. Returns null if the settings have no such directory.
+     */
     private @Nullable Path socketDirectory(SecuritySettings security) throws IOException {
       if (!security.hasProxySockets()) {
         return null;
@@ -231,7 +250,10 @@ public final class ServiceCommand {
       return directory;
     }
 
-    /** The bucket of the options, which must answer, or null if they name none. */
+    /**
+     * Returns the bucket that {@code --backups} specifies, after checking that it is writable.
+     * Returns null if the option specifies no bucket.
+     */
     private @Nullable BackupShare bucket() throws IOException {
       if ((place != null && BackupTarget.isBucket(place)) != (credentials != null)) {
         throw usage(
@@ -260,7 +282,11 @@ public final class ServiceCommand {
       return share == null ? null : share.asMounted();
     }
 
-    /** If the directory already has a service, its disk is more likely missing than new. */
+    /**
+     * Allows the service to create a new store if the data directory contains none. If a service is
+     * already installed for this directory, it only warns, because the store's disk is then more
+     * likely missing than new.
+     */
     private void permitFirstStart(Path data) throws IOException {
       StartObstacles obstacles = new StartObstacles(data);
       Optional<String> missing = obstacles.missingStore();
@@ -275,7 +301,11 @@ public final class ServiceCommand {
       }
     }
 
-    /** Otherwise only the journal of systemd would tell, after the store has been stopped. */
+    /**
+     * Warns if file permissions keep the service's user from paths that the service needs. Without
+     * this warning, the operator would learn of the problem only from systemd's journal, after
+     * having stopped the store.
+     */
     private void warnOfClosedPaths(List<Path> owned, @Nullable Path settings) throws IOException {
       ClosedPaths closed = new ClosedPaths(user);
       for (Path directory : owned) {
@@ -298,7 +328,10 @@ public final class ServiceCommand {
       }
     }
 
-    /** A missing directory is more likely a disk that is not mounted than one to create. */
+    /**
+     * Fails unless the backup directory exists and lies outside the data directory. A missing
+     * directory is not created, because it more likely means that a disk is not mounted.
+     */
     private void requireBackupDirectory(@Nullable Path backups) throws IOException {
       if (backups == null) {
         return;

@@ -2,15 +2,24 @@ package toystore.deploy.cli.hosts;
 
 import java.util.List;
 
-/** A job that systemd repeats while the service of the store runs. It consists of two units. */
+/**
+ * A job that systemd runs regularly while the store's service runs. Each job consists of a timer
+ * unit and a service unit.
+ */
 enum SystemdTimer {
-  /** Few sales open at this hour, and no clock change skips it. */
+  /**
+   * The daily backup. Few sales open at 04:30, and no change to daylight saving time skips that
+   * hour.
+   */
   BACKUP("toystore-backup", "Back up the toy store", "*-*-* 04:30", "1h"),
 
-  /** By this time, the backup of the night has ended. */
+  /** The weekly check of the newest backup. It starts after that night's backup has ended. */
   CHECK("toystore-check", "Check the newest backup of the toy store", "Tue *-*-* 05:40", "2h"),
 
-  /** Certificates last 90 days, so many renewals in a row can fail. */
+  /**
+   * The weekly renewal of the certificates. They are valid for 90 days, so many renewals in a row
+   * can fail before a certificate expires.
+   */
   RENEWAL("toystore-renew", "Renew the certificates of the toy store", "Mon *-*-* 04:45", "10min");
 
   private final String name;
@@ -52,7 +61,9 @@ enum SystemdTimer {
   }
 
   /**
-   * @param needs further lines of the section Unit
+   * Returns the text of the job's service unit.
+   *
+   * @param needs additional lines for the section Unit
    * @param commands the lines of the section Service that say what the job does
    */
   String serviceText(String needs, String commands) {

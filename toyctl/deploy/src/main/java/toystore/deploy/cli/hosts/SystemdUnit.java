@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The unit files with which systemd runs the nodes of one host, and their regular jobs.
+ * Generates the unit files with which systemd runs the nodes of one host, and the jobs for backups
+ * and for renewing certificates.
  *
  * @param home the directory that contains bin/toyctl
  * @param javaHome the JDK
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param settings the settings file of the store, or null
  * @param user the user who runs the nodes
  * @param options the options of toyctl that select the store
- * @param backups the place of the backups, or null for none
+ * @param backups the target of the backups, or null for no backups
  * @param renews whether this host renews the certificates
  * @param empty whether a new store begins without products
  */
@@ -43,20 +44,31 @@ record SystemdUnit(
 
   static final String FOLLOWER = "toystore-follow.service";
 
-  /** systemd ignores such a line, from which the next installation learns the bucket. */
+  /**
+   * The prefix of the line that records the address of the backup bucket. systemd ignores this
+   * line. The next {@code toyctl service install} reads the bucket from it.
+   */
   private static final String BUCKET = "X-Bucket=";
 
   private static final String DATA = "ReadWritePaths=";
 
-  /** No backup must go to the local disk because the other one is not mounted. */
+  /**
+   * The prefix of the line that makes systemd mount the backup disk before a job runs. Otherwise a
+   * backup could be written to the local disk while the backup disk is not mounted.
+   */
   private static final String BACKUPS = "RequiresMountsFor=";
 
-  /** systemd itself requires only those mounts that /etc/fstab or a unit describes. */
+  /**
+   * The prefix of the line that checks that the backup disk really is mounted. It is needed because
+   * {@code RequiresMountsFor} covers only the mounts that /etc/fstab or a unit describes.
+   */
   private static final String MOUNTED = "ExecStartPre=/bin/mountpoint ";
 
   /**
-   * A backup that was missed runs when the host starts, before the store is ready. With the setting
-   * Restart in place of this loop, a job that fails slowly would never be listed as failed.
+   * A shell wrapper that tries the command after it up to five times, 120 s apart. Retries are
+   * needed because systemd runs a missed backup when the host starts, before the store is ready.
+   * The setting Restart is no alternative: with it, systemd would never list a job that fails
+   * slowly as failed.
    */
   private static final String FIVE_TRIES =
       "/bin/sh -c 'for try in 1 2 3 4; do \"$$0\" \"$$@\" && exit; sleep 120; done; exec \"$$0\" \"$$@\"' ";
@@ -66,7 +78,7 @@ record SystemdUnit(
     options = List.copyOf(options);
   }
 
-  /** The text of each file, by its name. */
+  /** Returns the text of each unit file, by file name. */
   Map<String, String> files() {
     Map<SystemdTimer, String> jobs = new EnumMap<>(SystemdTimer.class);
     Map<String, String> files = new LinkedHashMap<>();
@@ -77,7 +89,7 @@ record SystemdUnit(
               ? BACKUPS + word(backups.place()) + "\n"
               : BACKUPS + word(credentials) + "\n" + BUCKET + word(backups.place()) + "\n";
       String mounted = MOUNTED + words(Stream.of(backups.mountPoint())) + "\n";
-      // Debian 13 keeps /tmp in memory.
+      // Use /var/tmp for temporary files, because Debian 13 keeps /tmp in memory.
       String directory =
           " --dir "
               + words(Stream.of(backups.place()))
@@ -90,7 +102,8 @@ record SystemdUnit(
       jobs.put(
           SystemdTimer.BACKUP,
           SystemdTimer.BACKUP.serviceText(needs, mounted + job(FIVE_TRIES + create)));
-      // With PrivateTmp, systemd deletes the restored store of a check that was killed.
+      // The check restores the backup into a temporary directory. With PrivateTmp, systemd deletes
+      // that directory even if the check is killed.
       jobs.put(
           SystemdTimer.CHECK,
           SystemdTimer.CHECK.serviceText(
@@ -111,7 +124,9 @@ record SystemdUnit(
   }
 
   /**
-   * It does not require its mount, because systemd restarts no unit whose requirement has failed.
+   * Returns the text of the unit that runs the continuous backup. The unit has no {@code
+   * RequiresMountsFor} for the backup disk, because systemd does not restart a unit whose
+   * requirement has failed.
    */
   private static String updater(String commands) {
     return """
@@ -137,7 +152,11 @@ record SystemdUnit(
         .formatted(NAME, commands);
   }
 
-  /** The nodes must be able to read what a job has written, even if it has failed afterwards. */
+  /**
+   * Returns the lines that run a command as a job. When the job ends, even with a failure, the
+   * service's user becomes the owner of the files that the job wrote in the store's directories, so
+   * that the nodes can read them.
+   */
   private String job(String command) {
     return String.join(
         "\n",
@@ -146,7 +165,10 @@ record SystemdUnit(
         "ExecStopPost=" + ownership());
   }
 
-  /** The place of the backups in the text of their job. Version 1.2.0 wrote no mount point. */
+  /**
+   * Parses the backup target from the text of the backup job's unit file. Version 1.2.0 wrote no
+   * mount point into that file, so the mount point defaults to "/".
+   */
   static Optional<BackupShare> backupsIn(String text) {
     Path mountPoint = Path.of(wordAfter(MOUNTED, text.replace("$$", "$")).orElse("/"));
     String bucket = wordAfter(BUCKET, text).orElse(null);
@@ -243,7 +265,10 @@ record SystemdUnit(
             sockets == null ? "" : "\n" + DATA + word(sockets));
   }
 
-  /** The data directory in the text of a unit, as it is written there, unless it is this one. */
+  /**
+   * Returns the data directory that the text of a unit file specifies, still quoted as in that
+   * text. Returns empty if that directory is {@code data}.
+   */
   static Optional<String> otherStore(String text, Path data) {
     return text.lines()
         .filter(line -> line.startsWith(DATA))
@@ -257,7 +282,12 @@ record SystemdUnit(
     return words(Stream.concat(Stream.of(home.resolve("bin/toyctl")), options.stream()));
   }
 
-  /** The updater's notes are left out, because chown fails if one is renamed meanwhile. */
+  /**
+   * Returns the command that makes the service's user the owner of the files in the {@code owned}
+   * directories, except the private key of the certificate authority. The command also skips the
+   * status files of the continuous backup ({@code following-*}), because chown fails if such a file
+   * is renamed while the command runs.
+   */
   private String ownership() {
     return "/usr/bin/find "
         + words(owned.stream())
@@ -268,14 +298,19 @@ record SystemdUnit(
             + ": {} +");
   }
 
-  /** The words of a command. Only in commands, systemd replaces variables after a dollar sign. */
+  /**
+   * Quotes and joins the words of a command line. It also escapes dollar signs, which systemd
+   * expands as variables only in command lines.
+   */
   private static String words(Stream<?> words) {
     return words
         .map(word -> word(word.toString().replace("$", "$$")))
         .collect(Collectors.joining(" "));
   }
 
-  /** Quotes a word if systemd would otherwise change it. */
+  /**
+   * Escapes a word for a unit file, and quotes it if systemd would otherwise split or change it.
+   */
   private static String word(Object word) {
     String escaped = word.toString().replace("%", "%%").replace("\\", "\\\\").replace("\"", "\\\"");
     return escaped.matches("[\\w%./:=@,+-]+") ? escaped : '"' + escaped + '"';

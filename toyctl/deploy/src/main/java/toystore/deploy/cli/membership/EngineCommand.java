@@ -104,7 +104,8 @@ public final class EngineCommand {
               client,
               context.timeout(),
               output::progress);
-      // After an interruption, the replicas cannot start before the change is complete.
+      // Skip this comparison if an earlier conversion was interrupted, because the replicas cannot
+      // start until the conversion is complete.
       if (!skipVerify && unfinished == null) {
         converter.verify(replicas, from);
       }
@@ -127,7 +128,10 @@ public final class EngineCommand {
       return engine == Engine.BUILTIN ? Engine.RATIS : Engine.BUILTIN;
     }
 
-    /** With replicas on other hosts, this command cannot start all replicas to compare them. */
+    /**
+     * Fails if the store has replicas on other hosts, unless {@code --skip-verify} was given. This
+     * command cannot start those replicas in order to compare them.
+     */
     private void requireOneHost(List<Node> all, List<Node> local) {
       List<String> remote =
           all.stream()
@@ -149,7 +153,9 @@ public final class EngineCommand {
       output.outcome(result, () -> what + " the engine " + result.to());
     }
 
-    /** A setting for the old engine would make the next start fail. */
+    /**
+     * Warns if the settings still select the old engine, because the next start would then fail.
+     */
     private void warnAboutSettings() {
       Engine set = context.settings().load(OWN_PORTS).replication().engine();
       if (set != to) {

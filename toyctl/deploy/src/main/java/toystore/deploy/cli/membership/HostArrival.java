@@ -21,10 +21,11 @@ import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.process.NodePorts;
 
 /**
- * Makes this host a part of a running store, for {@code member join} and {@code member replace}.
+ * Adds this host to a running store, for {@code member join} and {@code member replace}.
  *
- * @param command the command of the user
- * @param pack the command that writes the files of this host
+ * @param command the user's command line, which error messages suggest running again
+ * @param pack the {@code toyctl config pack} command line that creates the files for this host,
+ *     which an error message suggests if a certificate is missing
  */
 record HostArrival(CommandContext context, String host, String command, String pack) {
   /** The JSON output. */
@@ -35,7 +36,10 @@ record HostArrival(CommandContext context, String host, String command, String p
   }
 
   /**
-   * @param planner gets the settings with all changes that the store knows
+   * Plans the change, starts the new nodes on this host, and returns their names.
+   *
+   * @param planner creates the plan. It receives the settings, updated with all additions and
+   *     removals of nodes that the store has recorded
    */
   NewHost run(Function<StoreConfig, ReplacementPlan> planner, WaitOption wait)
       throws IOException, InterruptedException {

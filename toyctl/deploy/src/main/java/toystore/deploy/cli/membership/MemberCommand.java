@@ -73,11 +73,15 @@ public final class MemberCommand {
     }
   }
 
-  /** The settings of a store whose members can change. */
+  /**
+   * Loads the settings, and checks that the members can be changed: a store must exist, and no
+   * change of its engine may be in progress.
+   */
   private static StoreConfig changeable(CommandContext context) throws InterruptedException {
     StoreConfig config = context.settings().load(OWN_DIRECTORY, OWN_PORTS);
     ClusterFile.requireNoEngineChange(context.dataDirectory());
-    // A new host of a store has no data directory yet.
+    // A missing store is an error only if all nodes are local. With several hosts, this may be a
+    // new host that has no data directory yet.
     if (ClusterFile.read(context.dataDirectory()) == null && !hasOtherHosts(config)) {
       throw new ToyctlException(
           ExitCode.NOT_RUNNING,
@@ -210,7 +214,11 @@ public final class MemberCommand {
       return ExitCode.OK;
     }
 
-    /** A store that already has one catalog on several hosts can still replace its replicas. */
+    /**
+     * Refuses a new order replica if it would spread the store over several hosts while all catalog
+     * replicas stay on one host. A store that already has this layout is exempt, so that it can
+     * still replace its replicas.
+     */
     private static void requireCatalogs(StoreConfig config, Node added) {
       List<Node> others = config.nodes().stream().filter(node -> !node.equals(added)).toList();
       if (added.role() == Role.ORDER
@@ -222,7 +230,10 @@ public final class MemberCommand {
       }
     }
 
-    /** The settings with the present replicas and the new one, whichever others the file lists. */
+    /**
+     * Returns the settings with the store's current replicas plus the new catalog replica. Any
+     * other replicas that only the settings file lists are left out.
+     */
     private StoreConfig withCatalogReplica(StoreConfig config, Node added)
         throws InterruptedException {
       var _ = NamedNodes.local(context, config, List.of(name));
@@ -284,7 +295,11 @@ public final class MemberCommand {
       }
     }
 
-    /** A settings file that lists the nodes takes precedence over the data directory. */
+    /**
+     * Fails if the settings file has a list of nodes that lacks the new node. Such a list takes
+     * precedence over the nodes recorded in the data directory, so the user must add the node
+     * there.
+     */
     private void requireListed(StoreConfig changed, Node node) {
       if (!StoreConfig.load(context.configFile(), RecordedSettings.of(changed))
           .nodes()

@@ -53,13 +53,14 @@ public final class RecoverCommand extends ToyctlCommand {
   private boolean yes;
 
   /**
-   * The JSON output.
+   * The JSON output. The components {@code orders}, {@code closedCheckouts}, {@code tokens} and
+   * {@code endedWaiting} are null if an earlier run of the command has already recovered the store.
    *
-   * @param orders null if an earlier call has recovered the store
+   * @param orders the number of recovered orders
    * @param lastOrder when the newest order was placed
-   * @param closedCheckouts null like {@code orders}
-   * @param tokens the names of the valid access tokens; null like {@code orders}
-   * @param endedWaiting the number of waiting checkouts that have expired; null like {@code orders}
+   * @param closedCheckouts the reserved checkouts that the recovery has closed
+   * @param tokens the names of the valid access tokens
+   * @param endedWaiting the number of waiting checkouts that have expired
    */
   record Recovered(
       List<String> nodes,
@@ -129,7 +130,8 @@ public final class RecoverCommand extends ToyctlCommand {
     }
     context.interruption().interruptThisThread();
     RunFiles runs = new RunFiles(data);
-    // Without a majority the nodes finish no request, and a kill loses nothing.
+    // Kill the nodes instead of stopping them gracefully. Without a majority they cannot finish any
+    // request, so killing them loses nothing.
     context
         .clients()
         .cluster(config)
@@ -145,7 +147,10 @@ public final class RecoverCommand extends ToyctlCommand {
     }
   }
 
-  /** Unlike other questions, this one is never skipped for lack of a terminal. */
+  /**
+   * Explains what the recovery loses, and asks the user to confirm. Unlike most questions of
+   * toyctl, this one is not skipped if there is no terminal; the command fails instead.
+   */
   private void confirm(LastHost host) throws IOException, InterruptedException {
     List<String> hosts = host.elsewhere().stream().map(Node::host).distinct().toList();
     String loss =

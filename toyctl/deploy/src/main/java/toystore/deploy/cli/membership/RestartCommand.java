@@ -90,7 +90,10 @@ public final class RestartCommand extends ToyctlCommand {
     return ExitCode.OK;
   }
 
-  /** The first new node would refuse to start, and stay down. */
+  /**
+   * Fails if any running node has a release that is too old to work together with this one. The
+   * first restarted node would otherwise refuse to start, and stay down.
+   */
   private static void refuseOlderNodes(StoreConfig config) throws InterruptedException {
     try (var caller = new SocketNodeCaller(RELEASE_TIMEOUT)) {
       String obstacle = new ReleaseCheck(config, caller).obstacle(config.nodes(), RELEASE_TIMEOUT);

@@ -45,7 +45,7 @@ public final class CertsCommand {
   private static final String REPLACE =
       "toyctl certs replace-authority   # only if no host has ca-key.pem";
 
-  /** The options that all subcommands have. */
+  /** The option {@code --days} of the subcommands that issue certificates. */
   public static final class Validity {
     @Option(
         names = "--days",
@@ -61,7 +61,10 @@ public final class CertsCommand {
     }
   }
 
-  /** The certificates of the store in the settings, and the output of the subcommands. */
+  /**
+   * Issues certificates for the store that the settings describe, and collects a row of output for
+   * each certificate.
+   */
   public static final class Issuer {
     private final CommandContext context;
     public final StoreConfig config;
@@ -92,7 +95,10 @@ public final class CertsCommand {
       this.authority = new CertificateAuthority(files, config.cluster());
     }
 
-    /** A node with one of the other names would overwrite the certificate of toyctl. */
+    /**
+     * Fails if a node has the name of the operator certificate (for toyctl) or of the monitor
+     * certificate (for Prometheus). The node's certificate would overwrite that file.
+     */
     private static void requireNoReservedName(StoreConfig config) {
       for (Node node : config.nodes()) {
         if (List.of(CertificateFiles.OPERATOR, CertificateFiles.MONITOR).contains(node.name())) {
@@ -241,14 +247,20 @@ public final class CertsCommand {
       return issuer.report();
     }
 
-    /** The node with this name, which may be a replica that is added to the store next. */
+    /**
+     * Returns the node with this name. The name may also be that of a replica that has not been
+     * added to the store yet.
+     */
     private Node node(StoreConfig config, String name) {
       Node added = config.topology().newReplica(name);
       boolean listed = config.nodes().stream().anyMatch(node -> node.name().equals(name));
       return added == null || listed ? NamedNodes.one(context, config, name) : added;
     }
 
-    /** The role of an owner that is not a node, or null for a node. */
+    /**
+     * Returns the role for the certificate with this name (operator or monitor), or null if the
+     * certificate is for a node.
+     */
     private @Nullable PeerRole roleOf(String name) {
       if (role == null) {
         return switch (name) {
@@ -311,7 +323,8 @@ public final class CertsCommand {
         }
         issuer.renew(name);
       }
-      // A host that has taken over the authority lacks the files of the other hosts.
+      // Also issue certificates for nodes that have no file here. A host that has taken over the
+      // certificate authority lacks the certificates of the other hosts.
       for (Node node : issuer.config.nodes()) {
         if (names.isEmpty() && !owners.contains(node.name())) {
           issuer.issue(node, List.of());

@@ -59,7 +59,11 @@ public final class ReplaceAuthorityCommand extends ToyctlCommand {
     return ExitCode.OK;
   }
 
-  /** Fails if a running node or a file of this host would lose its access to the store. */
+  /**
+   * Fails if a running node, or a certificate file on this host, still uses a certificate from an
+   * earlier authority. That certificate would stop working when the earlier authorities are
+   * distrusted.
+   */
   private void requireRenewed(CertificateFiles files) throws IOException, InterruptedException {
     String successor = CertificateSummary.read(files.authorityKey()).issuer();
     Set<String> outdated = new TreeSet<>();

@@ -27,11 +27,14 @@ import toystore.toyctl.cluster.datadir.ClusterFile;
 import toystore.toyctl.cluster.process.NodePorts;
 
 /**
- * The access tokens of a store: those in its order log, or those in this host's files while the log
- * does not run or has not taken them over.
+ * Lists and changes the access tokens of a store.
+ *
+ * <p>A store first keeps its tokens in files on each host. Later, the Raft log of the order
+ * replicas takes them over. This class uses that Raft log if it can. It uses this host's files
+ * while no order replica runs, or before the takeover.
  */
 final class StoreTokens {
-  /** Front ends look at the files this often. */
+  /** The interval at which front ends check the token files for changes. */
   private static final Duration FILE_CHECK = Duration.ofSeconds(1);
 
   private final CommandContext context;
@@ -81,7 +84,7 @@ final class StoreTokens {
     return file.read().stream().map(LoggedTokens::stored).toList();
   }
 
-  /** Returns the secret. */
+  /** Creates a token, and returns its secret. */
   String create(String name, TokenRole role) throws IOException, InterruptedException {
     if (inLog() != null) {
       String secret = AccessToken.newSecret();
@@ -130,10 +133,11 @@ final class StoreTokens {
   }
 
   /**
-   * Replaces the secrets of a name.
+   * Gives the token with this name a new secret. Its old secrets stay valid for the time {@code
+   * overlap}.
    *
-   * @param onValid learns the role as soon as the new secret is valid, even if the command fails
-   *     while it waits for the old ones to end
+   * @param onValid is called with the token's role as soon as the new secret is valid. So it is
+   *     called even if this method then fails while it waits for the old secrets to become invalid
    */
   void replace(String name, String secret, Duration overlap, Consumer<TokenRole> onValid)
       throws IOException, InterruptedException {
@@ -165,7 +169,7 @@ final class StoreTokens {
     }
   }
 
-  /** Returns only if no front end accepts the token any more. */
+  /** Revokes a token. Returns normally only when no front end accepts the token any more. */
   void revoke(String name) throws IOException, InterruptedException {
     if (inLog() != null) {
       forget(name);
@@ -208,7 +212,11 @@ final class StoreTokens {
     }
   }
 
-  /** The hosts of front ends that may have other files, as each address of a computer may. */
+  /**
+   * Returns the hosts whose front ends may use other token files than this command does. If this
+   * computer runs front ends under several addresses, these addresses are included too, because
+   * each may have its own files.
+   */
   private List<String> otherHosts() throws InterruptedException {
     List<Node> all = config.nodes(Role.FRONTEND).reversed();
     List<String> local = NodePorts.local(all).stream().map(Node::host).distinct().toList();

@@ -120,7 +120,8 @@ public final class TokenCommand {
     /**
      * The JSON output for one token.
      *
-     * @param until the end of the overlap of a replaced token
+     * @param until for a secret that was replaced, the time until which it stays valid; otherwise
+     *     null
      */
     record Row(String name, String role, String created, @Nullable String until) {
       static Row of(StoredToken token) {

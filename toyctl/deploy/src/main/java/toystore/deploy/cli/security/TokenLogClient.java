@@ -26,7 +26,10 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
-/** Reads and changes the access tokens in the order log. */
+/**
+ * Reads and changes the access tokens in the Raft log of the order replicas. A store first keeps
+ * its tokens in files on each host, and this Raft log later <em>takes them over</em>.
+ */
 public final class TokenLogClient {
   private static final Duration ATTEMPT = Duration.ofSeconds(6);
   private static final Duration PAUSE = Duration.ofMillis(100);
@@ -35,10 +38,10 @@ public final class TokenLogClient {
   private final List<Node> replicas;
   private final Duration timeout;
 
-  /** How each replica has refused the last attempt. */
+  /** The refusal of each replica that refused the most recent attempt. */
   private final Map<Node, RefusedCallException> refusals = new ConcurrentHashMap<>();
 
-  /** Whether a replica has not answered the last attempt in time. */
+  /** Whether the request to any replica timed out in the most recent attempt. */
   private volatile boolean silence;
 
   public TokenLogClient(NodeClient client, List<Node> replicas, Duration timeout) {
@@ -48,9 +51,11 @@ public final class TokenLogClient {
   }
 
   /**
-   * The valid tokens, or empty if no replica runs or the log has not taken the tokens over.
+   * Returns the valid tokens. Returns empty if no replica runs, or if the Raft log has not taken
+   * the tokens over.
    *
-   * @param started whether the store has ever run; the hosts of a new one may be silent
+   * @param started whether the store has ever run. If not, a timeout is not retried, because the
+   *     hosts of a new store may not be reachable yet
    */
   public Optional<List<StoredToken>> list(boolean started)
       throws IOException, InterruptedException {
@@ -69,7 +74,10 @@ public final class TokenLogClient {
     }
   }
 
-  /** Whether a replica has told {@link #list} that the log has not taken the tokens over. */
+  /**
+   * Returns whether a replica has answered the last {@link #list} call by saying that the Raft log
+   * has not taken the tokens over yet.
+   */
   public boolean awaitsTakeover() {
     return wasRefusedWith(RefusedCallException.NOT_UPGRADED);
   }
@@ -79,11 +87,13 @@ public final class TokenLogClient {
   }
 
   /**
-   * Makes a change, unless the log has it.
+   * Commits a change of the tokens. The call is idempotent: a change that the Raft log already
+   * contains is not made again.
    *
-   * @param everywhere whether to wait until each front end follows it or accepts no tokens
-   * @return the front ends that do not follow the change yet
-   * @throws ToyctlException if the log refuses the change, or if the deadline passes
+   * @param everywhere whether to wait until each front end has either applied the change or stopped
+   *     accepting tokens altogether
+   * @return the names of the front ends that may not have applied the change yet
+   * @throws ToyctlException if the order leader refuses the change, or if the deadline passes
    */
   public List<String> change(String name, TokenChange change, boolean everywhere)
       throws IOException, InterruptedException {
@@ -121,7 +131,10 @@ public final class TokenLogClient {
     }
   }
 
-  /** Returns the leader's answer, or null. Asks all at once, so a silent host delays nothing. */
+  /**
+   * Sends a request to all replicas, and returns the leader's answer, or null if none succeeds. The
+   * requests run in parallel, so an unreachable host does not delay the answer.
+   */
   private <A> @Nullable A askAll(CallRequest<?, A> request, Deadline deadline)
       throws InterruptedException {
     refusals.clear();
@@ -140,7 +153,9 @@ public final class TokenLogClient {
   }
 
   /**
-   * Returns nothing if the refusal of this replica is final, which ends the wait for the others.
+   * Sends a request to one replica, and returns its answer. For a refusal that no retry can change,
+   * it returns empty instead of throwing, so that {@link #askAll} stops waiting for the other
+   * replicas.
    */
   private <A> Optional<A> ask(Node node, CallRequest<?, A> request, Duration limit)
       throws IOException, InterruptedException {
