@@ -3,10 +3,11 @@ package toystore.db.log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of checking the log files of one member before the member starts. Before the caller
- * starts the member, it must compare the log with the member's state machine, because a started
- * member takes part in elections at once. In an election, a log that has lost its last entries
- * looks like a log that is merely behind.
+ * The result of checking the Raft log files of one member before the member starts.
+ *
+ * <p>The caller must compare the log with the member's state machine before it starts the member,
+ * to find out whether the log has lost its last entries. A started member takes part in elections
+ * at once, and an election cannot tell such a log from a log that is merely behind.
  */
 public sealed interface CheckedLogFiles {
   /** The directory contains no log. */
@@ -16,7 +17,7 @@ public sealed interface CheckedLogFiles {
    * The member has lost its vote, or entries that it has acknowledged. The member must not start
    * with these files.
    *
-   * @param reason a description of the damage that names the file
+   * @param reason a description of the damage, including the name of the file
    */
   record Damaged(String reason) implements CheckedLogFiles {}
 
@@ -24,9 +25,9 @@ public sealed interface CheckedLogFiles {
    * The log files are complete, as far as checksums and entry indexes can show. If only older
    * entries were damaged, the log begins after the damage.
    *
-   * <p>A log without entries may still know the index of its next entry, for example because its
-   * older entries were deleted. Then {@code firstIndex} is this index, and {@code lastIndex} is the
-   * index before it.
+   * <p>A log can have no entries although it had some before, for example because all of them were
+   * deleted as old. If its files still record the index of the next entry, {@code firstIndex} is
+   * that index and {@code lastIndex} is {@code firstIndex - 1}.
    */
   non-sealed interface Intact extends CheckedLogFiles, LogContent.EntrySource {
     /** The highest term that this member has seen. */

@@ -7,7 +7,7 @@ import java.util.zip.CRC32C;
 public final class Checksum {
   private Checksum() {}
 
-  /** The CRC-32C of the remaining bytes, which this method consumes. */
+  /** Returns the CRC-32C of the buffer's remaining bytes, and advances the buffer to its limit. */
   public static int of(ByteBuffer bytes) {
     CRC32C crc = new CRC32C();
     crc.update(bytes);

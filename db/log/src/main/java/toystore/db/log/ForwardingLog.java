@@ -2,9 +2,12 @@ package toystore.db.log;
 
 import java.util.concurrent.CompletableFuture;
 
-/** A log that changes how commands are submitted, and leaves everything else to another log. */
+/**
+ * A decorator of a {@link ReplicatedLog}. An implementation defines how commands are submitted. By
+ * default, the other methods delegate to {@link #log}.
+ */
 public interface ForwardingLog extends ReplicatedLog {
-  /** The log that does the work. */
+  /** Returns the wrapped log. */
   ReplicatedLog log();
 
   @Override

@@ -4,24 +4,28 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one member of a replicated log observes of the other members. For people who watch the
- * store; the log itself decides nothing from this object.
+ * One member's view of its contact with the other members of its group. This information is only
+ * for monitoring: the replicated log bases no decision on it.
  *
  * @param leaderSilentMs milliseconds since the last message from the leader, or null if this member
  *     leads or has not heard from a leader
  * @param followers the other members by name; empty if this member is not the leader
- * @param transferObstacle why this leader does not transfer leadership to the member with the
- *     highest id now, or null if this member is not the leader or is about to transfer leadership
+ * @param transferObstacle the reason why this leader is not transferring leadership to the member
+ *     with the highest id, which is the preferred leader. Null if this member is not the leader, or
+ *     is about to transfer leadership
  */
 public record GroupContact(
     @Nullable Long leaderSilentMs,
     Map<String, Follower> followers,
     @Nullable String transferObstacle) {
 
-  /** The contact of a member that is closed or knows no other member. */
+  /** The value for a member that is closed, or that has no information about other members. */
   public static final GroupContact NONE = new GroupContact(null, Map.of(), null);
 
-  /** A follower that is silent for longer is down, hangs or cannot be reached. */
+  /**
+   * The longest time without a response after which a follower still counts as reachable. After
+   * this time, the leader assumes that the follower is down, hangs or is cut off.
+   */
   static final long MAX_SILENT_MS = 500;
 
   public GroupContact {
@@ -39,9 +43,12 @@ public record GroupContact(
   public record Follower(long silentMs, @Nullable Long roundTripNanos, long unconfirmed) {}
 
   /**
-   * The number of committed entries that a follower has not confirmed. A leader does not know the
-   * log of a follower that has never answered it, such as the crashed leader before it. Then only
-   * the entries of the leader's own term count, and the follower may lack more.
+   * Returns the number of committed entries that a follower has not confirmed to the leader.
+   *
+   * <p>A follower may never have responded to this leader, for example because it is the previous
+   * leader and has crashed. The leader then has no information about that follower's log. In this
+   * case the result counts only the entries of the leader's own term, and the follower may lack
+   * more.
    *
    * @param matchIndex the last index that the follower has confirmed to this leader, or -1
    */
@@ -50,7 +57,8 @@ public record GroupContact(
   }
 
   /**
-   * Says why a leader does not transfer leadership to another member.
+   * Returns a message that explains why the leader does not transfer leadership to the given
+   * member.
    *
    * @param silentMs milliseconds since the member last responded
    * @param missing the number of committed entries that the log of the member lacks, or null if it

@@ -6,44 +6,51 @@ import java.util.List;
 
 /**
  * Changes the members of a group while the group runs. Only one member at a time is added or
- * removed. The settings of the members may keep naming the members before the last change until
- * their next start, but not longer.
+ * removed.
+ *
+ * <p>After a change, a running member may keep settings that still list the members from before
+ * that change. Its settings must be up to date when it next starts.
  */
 public interface GroupMembership {
-  /** A removal must leave this many members, so that the loss of one disk loses no entry. */
+  /**
+   * The minimum number of members that must remain after a removal, so that the loss of one disk
+   * loses no entry.
+   */
   int FEWEST_MEMBERS = 2;
 
   /**
-   * The names of the members of the group. The last change may not be committed yet. Empty if this
-   * member does not know the members yet.
+   * Returns the names of the group's members, or an empty list if this member has not learned them
+   * yet. The list may include a membership change that is not committed yet.
    */
   List<String> names();
 
   /**
    * Adds a member to the group. Only the leader can do this. The new member must be running, with
-   * log files that {@link LogEngine#createWithoutVote} has created for the present term of the
-   * group. It first gets the entries of the log without counting for a majority. It counts after it
-   * has caught up.
+   * log files that {@link LogEngine#createWithoutVote} has created for the current term of the
+   * group. The new member first receives the entries of the log, and counts towards a majority only
+   * after it has caught up.
    *
-   * <p>If this is a member already, this method only makes sure that its addition is committed.
+   * <p>If the member already belongs to the group, this method only makes sure that its addition is
+   * committed.
    *
    * @param timeout the time limit for the whole change
-   * @throws IOException if the member was not added, or if this is unknown. The caller may try
-   *     again
+   * @throws IOException if the member was not added, or if the outcome is unknown. The caller may
+   *     retry
    */
   void addMember(Member member, Duration timeout) throws IOException;
 
   /**
    * Removes a member from the group. Only the leader can do this, and it cannot remove itself. A
-   * majority of the other members must respond and have nearly all entries, and at least two
+   * majority of the remaining members must respond and have nearly all entries, and at least two
    * members must remain. The caller stops the removed member afterwards.
    *
-   * <p>If there is no such member, this method only makes sure that the removal is committed. After
-   * this method has returned, no later leader counts the member.
+   * <p>If the group has no member with this name, this method only makes sure that the removal is
+   * committed. After this method has returned, no later leader counts the removed member towards a
+   * majority.
    *
    * @param timeout the time limit for the whole change
-   * @throws IOException if the member was not removed, or if this is unknown. The caller may try
-   *     again
+   * @throws IOException if the member was not removed, or if the outcome is unknown. The caller may
+   *     retry
    */
   void removeMember(String name, Duration timeout) throws IOException;
 

@@ -5,9 +5,11 @@ import java.util.Map;
 
 /**
  * Decides when a leader may transfer leadership to another member. That member must first have kept
- * up with the log for some time. A member keeps up if, at each check, its log contains all entries
- * that were committed at the previous check. The member does not need the last entry of the
- * leader's log, because a follower is always a few entries behind under load.
+ * up with the Raft log for some time.
+ *
+ * <p>The leader checks the other members periodically. A member keeps up if, at each check, its log
+ * contains all entries that were committed at the previous check. The member does not need the last
+ * entry of the leader's log, because a follower is always a few entries behind under load.
  */
 public final class LeadershipTransferPolicy {
   private final long requiredNanos;
@@ -24,8 +26,8 @@ public final class LeadershipTransferPolicy {
   }
 
   /**
-   * Forgets all earlier checks. Must be called at each check while this member does not lead, and
-   * before each transfer.
+   * Discards the results of all earlier checks. The caller must call this method before each
+   * transfer, and at each check while its own member is not the leader.
    */
   public void reset() {
     keptUpSince.clear();
@@ -48,7 +50,10 @@ public final class LeadershipTransferPolicy {
     return nowNanos - since >= requiredNanos;
   }
 
-  /** Makes the required time of a member start again, because the member refuses leadership. */
+  /**
+   * Records that a member has refused leadership. The member must then keep up for the whole
+   * required time again.
+   */
   public void refused(String member) {
     keptUpSince.remove(member);
   }

@@ -4,8 +4,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member must not forget, in a form that every engine can store. {@link LogConversion} uses
- * it to move a member to another engine.
+ * The persistent Raft state of one member (its term, its vote and its entries), in a form that
+ * every engine can store. {@link LogConversion} uses it to move a member to another engine.
  *
  * @param term the highest term that the member has seen
  * @param votedFor the name of the member for which this member has voted in that term, or null
@@ -19,7 +19,7 @@ public record LogContent(
   @FunctionalInterface
   public interface EntrySource {
     /**
-     * Passes the entries to the receiver in order, until the receiver wants no more.
+     * Passes the entries to the receiver in order. Stops early if the receiver returns false.
      *
      * @throws IOException if the entries cannot be read, or if the receiver throws it
      */

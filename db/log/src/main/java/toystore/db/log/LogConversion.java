@@ -9,23 +9,24 @@ import java.util.Objects;
 import java.util.zip.CRC32C;
 
 /**
- * Copies the log of a stopped member to the files of another engine. The copy has the same term,
- * the same vote and the same entries at the same positions. Therefore the member can continue with
- * the copy as after a restart, whatever the other members do. Lists of members become empty
- * entries, and the new engine takes the members from the settings.
+ * Copies the Raft log of a stopped member to the files of another engine. The copy has the same
+ * term, the same vote and the same entries at the same positions. Therefore the member can continue
+ * with the copy as after a restart, whatever the other members do. Entries that record the group's
+ * membership become empty entries in the copy, and the new engine takes the members from the
+ * settings.
  *
- * <p>The engines cannot talk to each other. So a half-converted group may have no leader, but never
- * two histories.
+ * <p>Members on different engines cannot communicate. So a group in which only some members are
+ * converted may have no leader, but it can never split into two diverging histories.
  */
 public final class LogConversion {
   private LogConversion() {}
 
   /**
-   * Creates the copy, reads it again, and compares it with the original. Does not change the
+   * Creates the copy, reads it back, and compares it with the original. Does not change the
    * original.
    *
    * @param log the log of the member
-   * @param state the position of the member's state machine
+   * @param state the position of the last entry whose changes the member's state machine contains
    * @param target the engine that will use the copy
    * @param directory the directory of the copy, which must not exist
    * @throws LogStorageException if the member needs entries that the log does not contain, or if
@@ -54,7 +55,9 @@ public final class LogConversion {
   private static LogContent content(CheckedLogFiles.Intact log, LogPosition state)
       throws IOException {
     if (log.isEmpty() || state.index() > log.lastIndex()) {
-      // The member has fetched its state from another member, so it continues after the state.
+      // The log is empty, or the state machine is ahead of it because the member has fetched its
+      // state from another member. The copy is an empty log that begins after the state machine's
+      // position.
       return new LogContent(log.currentTerm(), log.votedFor(), state, receiver -> {});
     }
     StartChecks.requireNoGap(state, log.firstIndex());
@@ -78,9 +81,12 @@ public final class LogConversion {
   }
 
   /**
-   * The position before the first entry of the copy. A log knows the term of the entry before its
-   * first one only if the state ends there. Otherwise the copy begins one entry later, which the
-   * state already contains.
+   * Returns the position (term and index) directly before the first entry of the copy.
+   *
+   * <p>If older entries were deleted, the log does not provide the term of the entry before its
+   * first entry. That term is available only if the state machine ends exactly at that entry.
+   * Otherwise this method returns the position of the log's first entry, and the copy omits that
+   * entry. This loses nothing, because the state machine already contains the entry's changes.
    */
   private static LogPosition base(CheckedLogFiles.Intact log, LogPosition state)
       throws IOException {

@@ -8,16 +8,17 @@ import java.util.UUID;
  *
  * @param id the id of the group, which is the same on all members
  * @param self the member that runs in this process
- * @param members all members of the group that the settings name, including {@code self}
- * @param changed whether the members have changed since the group was created. A member that was
- *     down meanwhile may then start although its log names other members than the settings
+ * @param members all members of the group according to the settings, including {@code self}
+ * @param changed whether a member was added or removed since the group was created. If so, a member
+ *     may start even if its log files list other members than its settings, because it may have
+ *     been down during the change
  */
 public record LogGroup(UUID id, Member self, List<Member> members, boolean changed) {
   public LogGroup {
     members = List.copyOf(members);
   }
 
-  /** A group that still has the members with which it was created. */
+  /** Creates a group whose membership has never changed. */
   public LogGroup(UUID id, Member self, List<Member> members) {
     this(id, self, members, false);
   }

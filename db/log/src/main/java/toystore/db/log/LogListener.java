@@ -8,47 +8,50 @@ import org.jspecify.annotations.Nullable;
  */
 public interface LogListener {
   /**
-   * This member has become the leader in a term, and has applied every entry that earlier leaders
-   * committed.
+   * Called when this member has become the leader in a term, and has applied every entry that
+   * earlier leaders committed.
    */
   default void leadershipStarted(long term) {}
 
-  /** This member is no longer the leader. */
+  /** Called when this member stops being the leader. */
   default void leadershipEnded() {}
 
   /**
-   * This member has learned which member is the leader in a term.
+   * Called when this member has learned which member is the leader in a term.
    *
    * @param leader the name of the leader, which can be this member itself
    */
   default void leaderChanged(String leader, long term) {}
 
   /**
-   * The log has synced its file.
+   * Called after the log has synced its file.
    *
    * @param nanos how long the fsync took
    */
   default void synced(long nanos) {}
 
   /**
-   * Whether the service on this leader is ready for a planned transfer of leadership. The leader
-   * asks this question before each transfer, and repeats it at short intervals until the answer is
-   * yes. Only then does it transfer leadership. The first question lets the service begin its
-   * preparations. If the questions end although this member still leads, the transfer was given up.
+   * Returns whether the service on this leader is ready for a planned transfer of leadership. The
+   * leader calls this method at short intervals before each transfer, and transfers leadership only
+   * after the method has returned true.
+   *
+   * <p>The first call is the signal for the service to begin its preparations. If the calls stop
+   * while this member still leads, the leader has abandoned the transfer.
    */
   default boolean readyForTransfer() {
     return true;
   }
 
   /**
-   * Whether the service on this member answers clients now. No leader hands over to a member that
-   * does not. Such a member can still win an election, because any majority must be able to elect a
-   * leader. It then hands over to a member that serves and has kept up with its log.
+   * Returns whether the service on this member is currently answering clients. A leader never
+   * transfers leadership to a member that returns false. Such a member can still win an election,
+   * because any majority must be able to elect a leader. The winner then transfers leadership to a
+   * member that answers clients and has kept up with the log.
    */
   default boolean serves() {
     return true;
   }
 
-  /** The log has failed. An implementation of this method must halt the process. */
+  /** Called when the log has failed. The implementation must halt the process. */
   void fatal(String message, @Nullable Throwable cause);
 }

@@ -8,19 +8,24 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
- * Decides when a member deletes old entries, so that its log is bounded in entries and in bytes
- * (see {@link LogSettings}). Deletes only entries whose changes are durable. Thread-safe.
+ * Decides when a member deletes old entries, so that its Raft log is bounded in entries and in
+ * bytes (see {@link LogSettings}). Deletes only entries whose changes the state machine has made
+ * durable. Thread-safe.
  */
 public final class LogRetention {
   private static final System.Logger LOG = System.getLogger(LogRetention.class.getName());
 
   /**
-   * The size with which a smaller entry counts. Each engine has an index of all entries in the
-   * heap, so the limit in bytes must also limit their number.
+   * The minimum size that an entry counts towards the log's limit in bytes, even if the entry is
+   * smaller. Each engine keeps an index of all entries in the heap, so the limit in bytes must also
+   * limit the number of entries.
    */
   public static final int MIN_ENTRY_BYTES = 1 << 10;
 
-  /** How often the log is measured while it grows by its limit. */
+  /**
+   * The number of times that the size of the log is measured while the member applies {@link
+   * LogSettings#maxBytes} bytes of entries.
+   */
   private static final int MEASUREMENTS = 32;
 
   /** The indexes of the first and the last entry in one file of a log, and the size of the file. */
@@ -28,10 +33,10 @@ public final class LogRetention {
 
   /** The files of a running member's log. */
   public interface Segments {
-    /** All files, oldest first. */
+    /** Returns the extents of all files, oldest first. */
     List<Extent> extents();
 
-    /** Deletes the full files that contain no entry after this index. */
+    /** Deletes each completed file that contains no entry after {@code upToIndex}. */
     void purge(long upToIndex);
   }
 
@@ -40,17 +45,21 @@ public final class LogRetention {
   private final Supplier<CompletableFuture<LogPosition>> persist;
   private final AtomicBoolean deleting = new AtomicBoolean();
 
-  /** Begins at 0, because the log may already be too large when the member starts. */
+  /**
+   * The number of bytes that the member can still apply before the size of the log is measured
+   * again. Starts at 0, because the log may already be too large when the member starts.
+   */
   private final AtomicLong bytesUntilMeasurement = new AtomicLong();
 
   private volatile long countedFrom;
   private volatile long durableIndex = -1;
 
   /**
-   * Creates the retention of a member that has not applied an entry since its start.
+   * Creates the retention policy of a member that has just started and has not applied an entry
+   * yet.
    *
    * @param persist see {@link ReplicatedState#persist}
-   * @param appliedIndex the index of the last entry whose changes the state contains
+   * @param appliedIndex the index of the last entry whose changes the state machine contains
    */
   public LogRetention(
       LogSettings settings,
@@ -64,11 +73,13 @@ public final class LogRetention {
   }
 
   /**
-   * Finds the files that a log no longer keeps because the later files fill its limit.
+   * Finds the old files that exceed the log's limit in bytes. A file exceeds the limit if the newer
+   * files together already have at least {@code maxBytes} bytes.
    *
    * @param extents all files, oldest first
-   * @param appliedIndex a file with a later entry is always kept
-   * @return the index of the last entry in these files, or -1 if the log keeps all files
+   * @param appliedIndex the index of the last applied entry. A file that contains a later entry is
+   *     always kept
+   * @return the index of the last entry in the excess files, or -1 if the log keeps all files
    */
   public static long excess(List<Extent> extents, long maxBytes, long appliedIndex) {
     long later = 0;
@@ -77,7 +88,8 @@ public final class LogRetention {
         return extent.last();
       }
       long entries = extent.last() - extent.first() + 1;
-      // A new file has only reserved space. It must not displace the last entries of the log.
+      // A file without entries counts as 0 bytes, because its size is only preallocated space.
+      // Otherwise a new file could cause the deletion of the newest entries.
       later += entries <= 0 ? 0 : Math.max(extent.bytes(), entries * MIN_ENTRY_BYTES);
     }
     return -1;
@@ -88,7 +100,10 @@ public final class LogRetention {
     bytesUntilMeasurement.addAndGet(-Math.max(bytes, MIN_ENTRY_BYTES));
   }
 
-  /** Deletes old entries if a limit is reached. First makes the state durable if necessary. */
+  /**
+   * Deletes old entries if the log has reached its limit in entries or in bytes. If necessary,
+   * first asks the state machine to make its changes durable.
+   */
   public void deleteIfDue(long appliedIndex) {
     boolean manyEntries = appliedIndex - countedFrom >= settings.snapshotEntries();
     if ((!manyEntries && bytesUntilMeasurement.get() > 0) || deleting.getAndSet(true)) {
@@ -104,7 +119,8 @@ public final class LogRetention {
             ? persist.get().thenApply(LogPosition::index)
             : CompletableFuture.completedFuture(durableIndex);
     durable
-        // An install may have moved the state further than the engine knows.
+        // Delete nothing after appliedIndex. The state machine may have fetched later changes from
+        // another member, which the engine has not registered yet.
         .thenAccept(index -> delete(Math.min(index, appliedIndex), excess))
         .whenComplete((_, e) -> {
           if (e != null) {

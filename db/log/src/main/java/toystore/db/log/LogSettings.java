@@ -9,12 +9,12 @@ import toystore.db.log.tls.ProcessCertificate;
  * Settings of a replicated log.
  *
  * @param electionTimeoutMin the shortest election timeout (Raft §5.2)
- * @param electionTimeoutMax the longest election timeout; a leader that hears from no majority for
- *     this time steps down
+ * @param electionTimeoutMax the longest election timeout; a leader steps down if it has not heard
+ *     from a majority for this time
  * @param firstElectionTimeout how long a member that has just started waits for a leader before it
  *     starts an election
  * @param caughtUpFor how long the member with the highest id must have kept up with the log before
- *     the current leader transfers leadership to this member
+ *     the current leader transfers leadership to that member
  * @param stepDownAfter a time with two uses: a leader steps down if its process was paused for
  *     longer than this time, and a leader that has stepped down waits this long before it may start
  *     an election
@@ -24,12 +24,14 @@ import toystore.db.log.tls.ProcessCertificate;
  *     durable
  * @param preserveEntries how many of the newest deletable entries the log keeps, so that the leader
  *     can send them to members that are slightly behind
- * @param maxBytes the log deletes a segment as soon as the later segments have this size and the
- *     member has applied its entries, even if fewer than {@code preserveEntries} entries remain.
- *     See {@link LogRetention#MIN_ENTRY_BYTES}
+ * @param maxBytes the size limit of the log. The log deletes a segment as soon as the newer
+ *     segments together reach this size and the member has applied the segment's entries. This
+ *     limit takes priority over {@code preserveEntries}. Each entry counts as at least {@link
+ *     LogRetention#MIN_ENTRY_BYTES}
  * @param certificate the certificate of this member, with which it encrypts its connections to the
  *     other members; null for members on one computer, which need no encryption
- * @param patience lengthens the timeouts while this member or the others are slow
+ * @param patience computes the extra time that is added to the timeouts while this member or the
+ *     other members are slow
  */
 public record LogSettings(
     Duration electionTimeoutMin,
@@ -43,7 +45,10 @@ public record LogSettings(
     long maxBytes,
     @Nullable ProcessCertificate certificate,
     Patience patience) {
-  /** Creates settings with 32 MiB of log, fixed timeouts, and no encryption. */
+  /**
+   * Creates settings with a size limit of 32 MiB, no encryption, and timeouts that are never
+   * extended.
+   */
   public LogSettings(
       Duration electionTimeoutMin,
       Duration electionTimeoutMax,

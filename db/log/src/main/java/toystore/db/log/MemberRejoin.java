@@ -7,45 +7,53 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Lets a member that has lost its log rejoin its group under its old name. Such a member no longer
- * knows how it voted and which entries it acknowledged. Before the member votes again, it must have
- * every committed entry that it may have acknowledged. The member must never vote for another
- * member in a term in which it may have voted before the loss. The proof below shows that both
- * conditions hold.
+ * Lets a member that has lost its Raft log rejoin its group under its old name. Such a member has
+ * no record of how it voted and which entries it acknowledged. So a rejoin must meet two
+ * conditions, which are proved below:
  *
- * <p>A member can rejoin only if its group has a leader, and if every other member answers and
- * knows who the members are. Otherwise, {@link #findRejoinPoint} fails with the reason and changes
- * no file.
+ * <ul>
+ *   <li>The member never votes for another member in a term in which it may have voted before the
+ *       loss.
+ *   <li>Before the member votes again, it has every committed entry that it may have acknowledged.
+ * </ul>
  *
- * <p>The member X takes no part in the group during these steps:
+ * <p>A member can rejoin only if its group has a leader, and if every other member responds and has
+ * the group's member list. Otherwise, {@link #findRejoinPoint} fails with the reason and changes no
+ * file.
+ *
+ * <p>The rejoining member X takes no part in the group during these steps:
  *
  * <ol>
- *   <li>Every other member must respond, and the leader L of term t commits a no-op entry f.
- *   <li>All other members must have applied f, and must know who the members of the group are. The
- *       settings of X must name each of these members. T is the highest term that any of them
+ *   <li>Every other member must respond. The leader L, whose term is t, commits a no-op entry with
+ *       the index f.
+ *   <li>All other members must have applied f, and must have the member list. The settings of X
+ *       must include every member on these lists. T is the highest term that any other member
  *       reports after it has applied f.
- *   <li>X installs the state of L at a position p ≥ f.
- *   <li>X writes a Raft directory with term T and with its own name as its vote in T. Then X
- *       starts, with an empty log that begins after p.
+ *   <li>X fetches the state of L's state machine, up to an index p ≥ f.
+ *   <li>X writes new log files with the term T, and with a vote for itself in T. Then X starts,
+ *       with an empty log that begins after p.
  * </ol>
  *
- * <p>X does not vote twice. Suppose that X voted for another member C in term u before the loss. C
- * stored u before it requested this vote. L proposed f after the loss, and C has applied f, so the
- * term of C in step 2 is at least u. Hence u ≤ T. Because of step 4, X votes for no other member in
- * any term up to T. A vote of X for itself in a term above T can count only in an election that the
- * old process of X started, and that process has ended.
+ * <p><b>X does not vote twice in a term.</b> Suppose that X voted for another member C in term u
+ * before the loss. C stored u before it requested this vote. L proposed f after the loss, and C has
+ * applied f, so the term of C in step 2 is at least u. Hence u ≤ T. Because of step 4, X votes for
+ * no other member in any term up to T. Before the loss, X may also have voted for itself in a term
+ * above T. Only the old process of X could have counted that vote, and that process has ended.
  *
- * <p>X loses no committed entry. It sent all its old acknowledgements before f was proposed, and
- * they help to commit only entries at or before f. L led in term t with a log that contained all
- * entries committed in older terms (Leader Completeness, §5.4.3). Every other member has accepted f
- * in term t or later, so none still leads in an older term. A former leader can therefore commit
- * nothing with an acknowledgement that is still in transit. L may count an old acknowledgement of
- * X, or the match index that it stores for X, only for entries before f. These entries are
- * committed, because f is committed. Since f ≤ p, the state of X contains all these entries when X
- * votes again.
+ * <p><b>X loses no committed entry.</b> X sent all its old acknowledgements before f was proposed,
+ * so they can only help to commit entries at or before f. L led in term t with a log that contained
+ * all entries committed in older terms (Leader Completeness, Raft §5.4.3). Every other member has
+ * accepted f in term t or later, so no member still leads in an older term. A former leader can
+ * therefore commit nothing with an acknowledgement of X that is still in transit. L may count an
+ * old acknowledgement of X, or the match index that it stores for X, only for entries before f.
+ * These entries are committed, because f is committed. Since f ≤ p, the state of X contains all
+ * these entries when X votes again.
  *
- * <p>The group can still elect a leader. X starts no election until it has learned the members, but
- * by step 2 all others know them. docs/internals/correctness.md names one case that remains.
+ * <p><b>The group can still elect a leader.</b> X starts no election until it has learned the
+ * member list, but step 2 ensures that all other members have that list. One gap remains (see
+ * docs/internals/correctness.md): any member lacks the list for some milliseconds after it has
+ * fetched a state. If two of three members lack the list when the third loses its disk, no member
+ * can become leader.
  */
 public final class MemberRejoin {
   private static final System.Logger LOG = System.getLogger(MemberRejoin.class.getName());
@@ -53,7 +61,7 @@ public final class MemberRejoin {
 
   private MemberRejoin() {}
 
-  /** Sends requests to the other members of the group for the rejoining member. */
+  /** Sends the requests of the rejoining member to the other members of the group. */
   public interface Peers {
     /**
      * Makes the leader propose and commit an entry that changes nothing.
@@ -65,7 +73,9 @@ public final class MemberRejoin {
     /** Asks another member for its current status. */
     PeerStatus status(String member) throws IOException;
 
-    /** Asks another member who the members are; see {@link GroupMembership#names}. */
+    /**
+     * Asks another member for its list of the group's members; see {@link GroupMembership#names}.
+     */
     List<String> members(String member) throws IOException;
   }
 
@@ -102,17 +112,17 @@ public final class MemberRejoin {
   public record Rejoined(LogPosition reached, CheckedLogFiles.Intact files) {}
 
   /**
-   * Makes the leader commit an entry, and waits until all other members have applied this entry.
-   * The rejoining member must not take part in the group during this call.
+   * Makes the leader commit a no-op entry, and waits until all other members have applied this
+   * entry. The rejoining member must not take part in the group during this call.
    *
-   * <p>This method also waits until all other members know who the members of the group are. A
-   * member that has rejoined must ask for this list, and starts no election before it has an
-   * answer. If two members lacked the list and the third one lost its disk, the group would never
-   * have a leader again.
+   * <p>This method also waits until all other members have the group's member list. A member that
+   * has just rejoined must ask the others for this list, and starts no election until it has
+   * received the list. If two of three members lacked the list and the third lost its disk, the
+   * group would never have a leader again.
    *
    * @param timeout the time limit for the other members to apply the entry
    * @throws IOException if another member does not answer or does not apply the entry in time, if
-   *     there is no leader, or if the group has a member that the settings do not name
+   *     there is no leader, or if the group has a member that is missing from the settings
    */
   public static RejoinPoint findRejoinPoint(LogGroup group, Peers peers, Duration timeout)
       throws IOException {
@@ -124,7 +134,8 @@ public final class MemberRejoin {
     }
     long deadline = System.nanoTime() + timeout.toNanos();
     for (String name : names) {
-      // If another member is down, this check fails at once instead of after the timeout.
+      // Ask each member once, without retries. If a member is down, the rejoin then fails at once
+      // instead of after the timeout.
       var _ = awaitApplied(peers, name, -1, System.nanoTime());
     }
     NoOpEntry entry = peers.commitNoOp();
@@ -179,7 +190,11 @@ public final class MemberRejoin {
     return members;
   }
 
-  /** The rejoining member may have voted for any member, but can ask only those in its settings. */
+  /**
+   * Fails if one of the given members is missing from the settings of the rejoining member. The
+   * rejoining member may have voted for any member, so it must ask all of them for their terms. But
+   * it can contact only the members in its settings.
+   */
   private static void requireAllInSettings(LogGroup group, List<String> members)
       throws IOException {
     for (String name : members) {
@@ -219,7 +234,10 @@ public final class MemberRejoin {
     return new Rejoined(reached, files);
   }
 
-  /** See {@link ReplicatedState#install}. */
+  /**
+   * Fetches missing changes of a state machine from another member; see {@link
+   * ReplicatedState#install}.
+   */
   @FunctionalInterface
   public interface Installer {
     LogPosition install(String member) throws IOException;

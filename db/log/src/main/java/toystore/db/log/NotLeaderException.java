@@ -20,7 +20,10 @@ public final class NotLeaderException extends Exception {
     this.leader = leader;
   }
 
-  /** The name of the leader, or null if this member knows no leader other than itself. */
+  /**
+   * Returns the name of the leader. Returns null if the leader is unknown, or if this member itself
+   * is the leader but is not ready for commands.
+   */
   public @Nullable String leader() {
     return leader;
   }

@@ -7,7 +7,10 @@ import java.util.concurrent.CompletableFuture;
  * to its own {@link ReplicatedState}. A group may have a single member. Thread-safe.
  */
 public interface ReplicatedLog extends AutoCloseable {
-  /** Lets {@link #submit(byte[], long)} append a command in whichever term this member leads. */
+  /**
+   * The value for the parameter {@code term} of {@link #submit(byte[], long)} that accepts every
+   * term in which this member is the leader.
+   */
   long ANY_TERM = -1;
 
   /**
@@ -31,8 +34,8 @@ public interface ReplicatedLog extends AutoCloseable {
   }
 
   /**
-   * Like {@link #submit(byte[])}, but appends the command only while this member leads in this
-   * term. In any other term, the future fails with {@link NotLeaderException}.
+   * Submits a command like {@link #submit(byte[])}, but appends it only while this member is the
+   * leader in the given term. In any other term, the future fails with {@link NotLeaderException}.
    */
   CompletableFuture<Applied> submit(byte[] command, long term);
 
@@ -46,31 +49,32 @@ public interface ReplicatedLog extends AutoCloseable {
 
   /**
    * Prepares a linearizable read on this member (Raft §8). The future completes when this member
-   * has applied every entry that was committed before the call. This method works on any member. If
-   * this member leads when the method is called, and the future completes, then this member was
-   * still the leader at some time after the call.
+   * has applied every entry that was committed before the call. This method works on any member.
+   *
+   * <p>On the leader, a successful barrier also confirms the leadership: this member was still the
+   * leader at some time after the call.
    *
    * @return a future that fails if this member cannot reach a leader
    */
   CompletableFuture<Void> barrier();
 
   /**
-   * Reports whether the service on this member could serve clients if this member were the leader.
-   * For example, a service cannot serve clients while it cannot reach another service that it
-   * needs. Until the first call, the log assumes that the service can serve clients.
+   * Tells the log whether the service on this member could serve clients if this member were the
+   * leader. For example, a service cannot serve clients while it cannot reach another service that
+   * it needs. Until the first call, the log assumes that the service can serve clients.
    *
-   * <p>A leader that cannot serve clients transfers leadership to a member that can. A member that
-   * cannot serve clients does not get leadership from another member. If no member can serve
-   * clients, the leader stays the same. The log waits for a while before it reacts, so a short
-   * failure has no effect.
+   * <p>A leader that cannot serve clients transfers leadership to a member that can. No leader
+   * transfers leadership to a member that cannot serve clients. If no member can serve clients, the
+   * leader stays the same. The log waits for a while before it reacts, so a short failure has no
+   * effect.
    */
   void setAbleToServe(boolean able);
 
   /**
-   * Sets whether other members should lead instead of this one, although this member could serve
-   * clients. A leader that declines leadership transfers it to the member with the highest id that
-   * accepts it. A follower that declines leadership does not get it from another member. If no
-   * other member accepts leadership, the leader stays the same. The setting ends with the process.
+   * Sets whether this member declines leadership even though it could serve clients. A leader that
+   * declines leadership transfers it to the member with the highest id that accepts it. No leader
+   * transfers leadership to a follower that declines it. If no other member accepts leadership, the
+   * leader stays the same. The setting does not survive a restart.
    */
   void setDeclinesLeadership(boolean declines);
 
@@ -81,8 +85,9 @@ public interface ReplicatedLog extends AutoCloseable {
   boolean leads();
 
   /**
-   * Whether the vote and the newest entries are still in the directory of this member. A process
-   * can write to a deleted file without an error. This method reads the directory, and can block.
+   * Returns whether the files with this member's vote and newest entries still exist in its
+   * directory. The log would not notice their deletion by itself, because a process can write to an
+   * open, deleted file without an error. This method reads the directory, and can block.
    *
    * @throws LogStorageException if the directory cannot be read now
    */
@@ -93,7 +98,10 @@ public interface ReplicatedLog extends AutoCloseable {
   /** The current status of this member. The call is cheap, so callers may poll frequently. */
   LogStatus status();
 
-  /** What this member observes of the other members now. The call is cheap. */
+  /**
+   * Returns monitoring data about this member's current contact with the other members. The call is
+   * cheap.
+   */
   GroupContact contact();
 
   /**

@@ -45,7 +45,8 @@ public interface ReplicatedState {
    * Fetches missing changes from another member, and makes them durable. The log calls this method
    * if the leader has already deleted the log entries that this member needs. The method has the
    * role of the InstallSnapshot RPC in Raft §7, but it transfers only the missing changes. The
-   * other member must send all changes that it has applied, even those that it has not yet written.
+   * other member must send all changes that it has applied, including changes that it has not yet
+   * written to its storage.
    *
    * @param leader the name of the member from which to fetch, usually the leader
    * @return the position of the last entry whose changes this state machine now contains
@@ -61,7 +62,10 @@ public interface ReplicatedState {
     return false;
   }
 
-  /** Whether a command only marks an index, as a backup needs it, and changes no data. */
+  /**
+   * Returns whether a command is a fence. A fence changes no data, and only marks a log index for a
+   * backup.
+   */
   default boolean isFence(byte[] command) {
     return false;
   }

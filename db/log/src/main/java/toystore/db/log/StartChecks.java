@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 /** The checks that every engine makes before it creates, opens or starts a log. */
 public final class StartChecks {
   /**
-   * A file with the name of the engine that wrote a log. The built-in engine writes no such file.
+   * The name of the file in a log's directory that records which engine wrote the log. The built-in
+   * engine does not write this file.
    */
   public static final String ENGINE_FILE = "engine";
 
@@ -16,10 +17,10 @@ public final class StartChecks {
   private StartChecks() {}
 
   /**
-   * Refuses a log that another engine has written. An engine cannot read such a log, and would
-   * report it as damaged.
+   * Refuses a log that another engine has written. An engine cannot read another engine's log, and
+   * without this check it would report that log as damaged.
    *
-   * @param directory the directory that contains the log of a member, if there is one
+   * @param directory the directory of the member's log, which need not exist
    * @param engine the name of the engine that opens the log
    */
   public static void requireEngine(Path directory, String engine) {
@@ -38,7 +39,10 @@ public final class StartChecks {
     }
   }
 
-  /** The name of the engine that has written the log in this directory, or null if none has. */
+  /**
+   * Returns the name of the engine that has written the log in this directory, or null if the
+   * directory is empty or missing.
+   */
   public static @Nullable String writerOf(Path directory) {
     Path file = directory.resolve(ENGINE_FILE);
     if (StoredFiles.exists(file)) {
@@ -52,8 +56,8 @@ public final class StartChecks {
   }
 
   /**
-   * Refuses to create a log for a member that already has data. Such a member had a log. If the log
-   * is lost, the record of the member's vote is lost too.
+   * Refuses to create a new log for a member whose state machine already has data. The data show
+   * that the member once had a log. It has lost that log, and with it the record of its vote.
    */
   public static void requireNoData(LogPosition recovered, Path directory) {
     if (recovered.index() >= 0) {

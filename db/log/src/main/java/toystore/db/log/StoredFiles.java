@@ -13,19 +13,27 @@ import java.util.stream.Stream;
 import toystore.db.log.files.BoundedInput;
 
 /**
- * Reads the files on which a member relies. If the operating system cannot read a file, the file
- * may still be intact: the process may have too many open files, or may lack a permission. All
- * methods then throw a {@link LogStorageException}, so that the member does not start, and nobody
- * takes the file for damaged or missing. Only a disk that cannot return its content has damaged the
- * file.
+ * Reads the files that a member needs, and distinguishes a damaged file from a file that is only
+ * unreadable at present.
+ *
+ * <p>A read can fail although the file is intact, for example because the process has too many open
+ * files or lacks a permission. All methods then throw a {@link LogStorageException}, so that the
+ * member does not start and no caller treats the file as damaged or missing. A failed read counts
+ * as damage only if the disk reports an I/O error (EIO).
  */
 public final class StoredFiles {
-  /** The message of the error EIO. If the message is translated, the error does not show damage. */
+  /**
+   * The English message of the error EIO. If the operating system translates the message, this
+   * class does not recognize the error, and does not count it as damage.
+   */
   private static final String DISK_ERROR = "Input/output error";
 
   private StoredFiles() {}
 
-  /** Whether a file or directory exists. {@link Files#exists} returns false if it cannot know. */
+  /**
+   * Returns whether a file or directory exists, and throws if this cannot be determined. {@link
+   * Files#exists} would return false in that case.
+   */
   public static boolean exists(Path path) {
     try {
       var _ = Files.readAttributes(path, BasicFileAttributes.class);
@@ -50,7 +58,10 @@ public final class StoredFiles {
     }
   }
 
-  /** Reads a small file as {@link #read} does, but refuses one that is too large for a note. */
+  /**
+   * Reads a small UTF-8 file, with the same handling of errors as {@link #read}. Refuses a file
+   * that exceeds the size limit of {@link BoundedInput#NOTE}.
+   */
   public static String text(Path file) throws IOException {
     try {
       return new String(BoundedInput.NOTE.bytes(file), UTF_8);
@@ -60,10 +71,10 @@ public final class StoredFiles {
   }
 
   /**
-   * Returns an exception that describes the damage, if the failure to read a file shows that the
-   * disk has lost a part of it.
+   * Classifies a failed read. If the failure shows that the disk has lost a part of the file,
+   * returns an exception that describes this damage.
    *
-   * @throws LogStorageException if the file may be undamaged
+   * @throws LogStorageException for any other failure, because the file may be undamaged
    */
   public static IOException damageShownBy(IOException failure, Path file) {
     if (DISK_ERROR.equals(failure.getMessage())) {

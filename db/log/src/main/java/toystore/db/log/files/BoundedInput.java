@@ -10,19 +10,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Reads a small file whole, and refuses one that is too large. It counts the bytes as they arrive,
- * because a pipe or a device has no size.
+ * Reads a small file completely into memory, and refuses a file that is too large. It counts the
+ * bytes while it reads them instead of asking for the file's size, because a pipe or a device has
+ * no size.
  *
- * @param kind such as "a product file"
+ * @param kind describes the file in the error message, for example "a product file"
  */
 public record BoundedInput(String kind, int maxMebibytes) {
-  /** A small file that the store has written itself. The largest kind is a list of tokens. */
+  /**
+   * The reader for <i>notes</i>, which are the small state files that the store writes itself. The
+   * largest such file is a list of access tokens.
+   */
   public static final BoundedInput NOTE = new BoundedInput("a note of the store", 32);
 
   /**
    * Reads a stream to its end.
    *
-   * @throws FileSystemException if there are too many bytes; the reason names the limit
+   * @throws FileSystemException if the stream is too long; the exception's message states the limit
    */
   public byte[] bytes(InputStream in, String fileName) throws IOException {
     byte[] bytes = in.readNBytes(maxMebibytes << 20);

@@ -37,19 +37,22 @@ public final class DurableFiles {
   }
 
   /**
-   * Creates or replaces a file. After a crash, the file has either the old or the new content.
+   * Atomically creates or replaces a file. After a crash, the file has either the old or the new
+   * content.
    *
-   * <p>Call this method at each start for a file on which the process relies, even if the file
-   * already has this content. An earlier sync may have failed. The kernel then returns the content
-   * to every reader, but neither writes it to the disk nor reports the failure again.
+   * <p>If the process relies on a file being durable, call this method at each start, even if the
+   * file already has the right content. A sync before the start may have failed. The kernel then
+   * still returns the new content from its cache, but neither writes it to the disk nor reports the
+   * failure again.
    */
   public static void replace(Path file, byte[] content) throws IOException {
     replace(file, content, file.resolveSibling(file.getFileName() + ".new"));
   }
 
   /**
-   * Does the same as {@link #replace(Path, byte[])}, through this temporary file in the same
-   * directory. If the temporary file exists, the new file has its owner and its permissions.
+   * Replaces a file like {@link #replace(Path, byte[])}, but uses the given temporary file, which
+   * must be in the same directory. If the temporary file already exists, the new file takes over
+   * its owner and its permissions.
    */
   public static void replace(Path file, byte[] content, Path temporary) throws IOException {
     replace(file, content, temporary, DISK);
@@ -79,7 +82,10 @@ public final class DurableFiles {
     }
   }
 
-  /** Replaces a file that several processes or threads can replace at the same time. */
+  /**
+   * Replaces a file like {@link #replace(Path, byte[])}, but is safe if several processes or
+   * threads replace the file at the same time.
+   */
   public static void replaceShared(Path file, byte[] content) throws IOException {
     synchronized (DurableFiles.class) {
       replace(
@@ -90,8 +96,8 @@ public final class DurableFiles {
   }
 
   /**
-   * Renames a file or directory in one step, and makes the new name durable. A file that already
-   * has the new name is replaced. The caller syncs the content first.
+   * Renames a file or directory atomically, and makes the new name durable. A file that already has
+   * the new name is replaced. The caller must sync the content first.
    */
   public static void rename(Path from, Path to) throws IOException {
     rename(from, to, DISK);
@@ -132,8 +138,9 @@ public final class DurableFiles {
   }
 
   /**
-   * Copies a file to blocks of its own, and does not sync it. With {@link Files#copy}, XFS and
-   * Btrfs would share the blocks, so one bad block would spoil both files.
+   * Copies a file so that the copy shares no disk blocks with the original. Does not sync the copy.
+   * With {@link Files#copy}, XFS and Btrfs would let both files share their blocks, so one bad
+   * block would damage both.
    */
   public static void copyBlocks(Path from, Path to) throws IOException {
     try (InputStream in = Files.newInputStream(from);
@@ -170,7 +177,11 @@ public final class DurableFiles {
     return renamed;
   }
 
-  /** Like {@link #setAside}, but the file also keeps its name, until another one replaces it. */
+  /**
+   * Preserves a file under the same quarantine name as {@link #setAside}, by means of a hard link
+   * or else a copy. The file also stays available under its original name, until the caller
+   * replaces it.
+   */
   public static void keepAside(Path file) throws IOException {
     Path kept = aside(file);
     try {

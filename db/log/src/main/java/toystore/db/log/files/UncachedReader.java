@@ -14,12 +14,18 @@ import org.jspecify.annotations.Nullable;
 public final class UncachedReader {
   private static final int PIECE_BYTES = 256 << 10;
 
-  /** Null if this JDK does not have the option. */
+  /**
+   * The open option for direct I/O, which bypasses the page cache, or null if this JDK lacks the
+   * option.
+   */
   private static final @Nullable OpenOption DIRECT = findDirect();
 
   private UncachedReader() {}
 
-  /** Finds the option by its name, because javac warns about each use of its class. */
+  /**
+   * Looks up the option {@code DIRECT} by reflection, because javac warns about each direct use of
+   * the class {@code ExtendedOpenOption}.
+   */
   private static @Nullable OpenOption findDirect() {
     try {
       for (Object option :
@@ -35,8 +41,8 @@ public final class UncachedReader {
   }
 
   /**
-   * Reads a whole file. If the file system cannot read past the page cache, this method reads the
-   * file in the usual way.
+   * Reads a whole file with direct I/O. Falls back to an ordinary read through the page cache if
+   * the JDK or the file system does not support direct I/O.
    */
   public static byte[] read(Path file) throws IOException {
     if (DIRECT == null) {
@@ -51,7 +57,8 @@ public final class UncachedReader {
 
   private static byte[] read(FileChannel channel, int blockBytes) throws IOException {
     byte[] content = new byte[Math.toIntExact(channel.size())];
-    // The position, the length and the address of each read must be multiples of the block size.
+    // Direct I/O requires that the file position, the length and the memory address of each read
+    // are multiples of the block size.
     int pieceBytes = Math.ceilDiv(PIECE_BYTES, blockBytes) * blockBytes;
     ByteBuffer piece = ByteBuffer.allocateDirect(pieceBytes + blockBytes).alignedSlice(blockBytes);
     int done = 0;

@@ -16,15 +16,19 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An open file that stays open when a thread is interrupted that reads, writes or syncs it. An
- * interrupt closes a {@link java.nio.channels.FileChannel}, and hides the result of a running sync.
+ * An open file whose reads, writes and syncs are not affected by thread interrupts. With a {@link
+ * java.nio.channels.FileChannel}, an interrupt would close the file, and the caller would not learn
+ * whether a running sync has succeeded.
  *
  * <p>All operations run on the calling thread.
  */
 public final class UninterruptibleFile implements Closeable {
   private static final ExecutorService CALLING_THREAD = new CallingThread();
 
-  /** For each thread, the JDK keeps a buffer of the size of the largest write. */
+  /**
+   * The largest number of bytes in one write to the channel. The limit saves memory, because for
+   * each thread the JDK keeps a buffer as large as that thread's largest write.
+   */
   private static final int MAX_WRITE_BYTES = 1 << 20;
 
   private final AsynchronousFileChannel channel;
@@ -79,7 +83,7 @@ public final class UninterruptibleFile implements Closeable {
     return channel.tryLock(position, size, shared);
   }
 
-  /** Cuts off everything after this length. Has no effect on a shorter file. */
+  /** Shortens the file to this length. Has no effect on a shorter file. */
   public void truncate(long length) throws IOException {
     channel.truncate(length);
   }

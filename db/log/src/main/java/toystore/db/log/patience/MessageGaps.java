@@ -5,14 +5,26 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Tells a member's {@link Patience} about late heartbeats, late responses, and leaders that did not
- * last. This covers a busy machine on the other side. Thread-safe; times are in nanoseconds.
+ * Detects that other members are slow, and reports the delays to this member's {@link Patience},
+ * which then extends the timeouts. This covers the case that another member's machine is
+ * overloaded.
+ *
+ * <p>The signs are long gaps between the heartbeats of a leader, long gaps between the responses of
+ * a follower, and leaders that fall silent soon after their election. Thread-safe; times are in
+ * nanoseconds.
  */
 public final class MessageGaps {
-  /** A peer that was silent for longer, beyond the extra time, was away rather than slow. */
+  /**
+   * Separates a slow peer from a peer that was down or cut off. A gap between messages is not
+   * reported as a delay if it exceeds the election timeout plus the current extra time by this
+   * much.
+   */
   private static final long AWAY = Duration.ofSeconds(1).toNanos();
 
-  /** A leader that falls silent so soon after it has replaced a silent one did not last. */
+  /**
+   * The time below which a leadership counts as short. If a leader replaces a silent leader, and
+   * then falls silent itself within this time, its silence is reported as a delay.
+   */
   private static final long SHORT_TERM = Duration.ofSeconds(15).toNanos();
 
   private record Message(long term, long at) {}
@@ -27,16 +39,19 @@ public final class MessageGaps {
   private boolean replacedSilentLeader;
 
   /**
-   * Creates an observer.
+   * Creates an observer that has seen no message yet.
    *
-   * @param timeout the shortest election timeout; a leader sends twice in this time
+   * @param timeout the shortest election timeout; a leader sends two heartbeats in this time
    */
   public MessageGaps(Patience patience, Duration timeout) {
     this.patience = patience;
     this.timeout = timeout.toNanos();
   }
 
-  /** Notes a message of a leader, also of one that has been replaced in the meantime. */
+  /**
+   * Records a message from a leader. The sender may also be a former leader, whose term has already
+   * ended.
+   */
   public synchronized void fromLeader(String leader, long term, long now) {
     fromPeer(leader, term, now);
     if (term > leaderTerm) {
@@ -54,10 +69,11 @@ public final class MessageGaps {
     }
   }
 
-  /** Notes the response of a follower to this leader. */
+  /** Records that a follower has responded to this member, which is the leader. */
   public synchronized void fromFollower(String follower, long term, long now) {
     fromPeer(follower, term, now);
-    // This member leads, so the time until it hears from a leader again is no silence.
+    // Forget the last leader. This member receives no heartbeats while it leads, and that period
+    // must not count as the silence of a leader.
     leaderTerm = -1;
   }
 

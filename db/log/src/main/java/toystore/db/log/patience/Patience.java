@@ -6,43 +6,63 @@ import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * How much longer than usual a process waits before it takes a silent peer for lost. Patience grows
- * with the delays that the process observes, and fades when they end (as in Lifeguard, Dadgar et
- * al. 2018). A crowded machine makes it patient at once, before the first delay. Thread-safe.
+ * Computes the <i>extra time</i> that a process adds to its timeouts before it suspects that a
+ * silent peer has failed. The extra time grows with the delays that the process observes, and
+ * decays when the delays stop (as in Lifeguard, Dadgar et al. 2018). A long run queue on this
+ * machine raises the extra time at once, even before the first delay. Thread-safe; times are in
+ * nanoseconds.
  *
- * <p>Only suspicions may depend on this class. A lease, a client's deadline or a rule of safety
- * must not. Times are in nanoseconds.
+ * <p>Use this class only for failure detection. Leases, the deadlines of clients and safety rules
+ * must not depend on it.
  *
- * <p>The extra time holds for elections, stepping down, transfers, handshakes and calls between
- * members, on both engines. Readiness, reachability and the status requests of toyctl have their
- * own. A leader whose process has ended gets none. The second after which Ratis sends an entry
- * again never changes.
+ * <p>On both engines, a member adds its extra time to the timeouts for elections, stepping down,
+ * leadership transfers, handshakes and calls between members. Readiness checks, reachability checks
+ * and the status requests of toyctl use separate instances of this class. Followers grant no extra
+ * time to a leader whose process has ended. The timeout of 1 s after which Ratis resends an entry
+ * is never extended.
  */
 public final class Patience {
   private static final long MILLI = 1_000_000;
 
-  /** The longest extra time. */
+  /** The upper limit of the extra time. */
   public static final Duration LONGEST = Duration.ofSeconds(10);
 
-  /** Garbage collections cause shorter delays on a quiet machine, too. */
+  /**
+   * The longest delay that is ignored. Garbage collections cause shorter delays even on a machine
+   * that is not overloaded.
+   */
   public static final long HARMLESS_DELAY = 100 * MILLI;
 
-  /** The next delay may be this many times as long as the last one. */
+  /**
+   * The safety factor between an observed delay and the extra time, because the next delay may be
+   * this many times as long. {@link #extraBeforeHalt} applies the same factor once more.
+   */
   private static final int MARGIN = 3;
 
-  /** One delay proves little: somebody may have paused the process on purpose. */
+  /**
+   * The largest amount by which one delay can raise the extra time. A single delay is weak evidence
+   * of overload, because somebody may have paused the process on purpose.
+   */
   private static final long LARGEST_STEP = 500 * MILLI;
 
-  /** Delays that end together have one cause. */
+  /**
+   * Delays that are reported within this time of each other are assumed to have the same cause.
+   * Together they raise the extra time by at most {@link #LARGEST_STEP}.
+   */
   private static final long SAME_CAUSE = 100 * MILLI;
 
   private static final long HALF_LIFE = 10_000 * MILLI;
   private static final long FORGOTTEN = 10 * MILLI;
 
-  /** A store that works hard has up to this many threads for each core by itself. */
+  /**
+   * The number of runnable threads per core that a busy store can cause by itself. Only threads
+   * beyond this number count as overload.
+   */
   private static final double OWN_THREADS = 4;
 
+  /** The extra time for each runnable thread per core beyond {@link #OWN_THREADS}. */
   private static final long PER_THREAD = 300 * MILLI;
+
   private static final long RUN_QUEUE_LASTS = 20 * MILLI;
 
   private final LongSupplier clock;
@@ -56,9 +76,9 @@ public final class Patience {
   private volatile long crowdedAt;
 
   /**
-   * Creates a patience that has observed nothing yet.
+   * Creates an instance that has observed no delay yet.
    *
-   * @param runQueue the number of threads that want to run on each core
+   * @param runQueue supplies the current number of runnable threads per core
    */
   public Patience(LongSupplier clock, DoubleSupplier runQueue, Duration longest) {
     this.clock = clock;
@@ -68,18 +88,22 @@ public final class Patience {
     this.crowdedAt = learnedAt - RUN_QUEUE_LASTS;
   }
 
-  /** A patience that follows this machine. */
+  /** Creates an instance that uses the real clock and the run queue of this machine. */
   public static Patience ofThisMachine() {
-    // The simulation of Raft replaces the clock in a lambda, but not in a method reference.
+    // Do not turn the lambda into a method reference. The simulation of Raft substitutes its own
+    // clock for calls of System.nanoTime(), but it cannot do so for a method reference.
     return new Patience(() -> System.nanoTime(), new RunQueue(Path.of("/proc")), LONGEST);
   }
 
-  /** A patience that leaves every timeout as it is. */
+  /** Creates an instance whose extra time is always 0. */
   public static Patience none() {
     return new Patience(() -> 0, () -> 0, Duration.ZERO);
   }
 
-  /** Notes that a thread has woken, or an answer has come, this much later than it should. */
+  /**
+   * Records that a thread has woken up, or a response has arrived, {@code delay} nanoseconds later
+   * than expected.
+   */
   public void observeDelay(long delay) {
     if (delay <= HARMLESS_DELAY) {
       return;
@@ -96,7 +120,10 @@ public final class Patience {
     }
   }
 
-  /** The time to add to a timeout now; 0 on a quiet machine. */
+  /**
+   * Returns the time to add to a timeout at present. It is 0 if the machine is not overloaded and
+   * no recent delay was observed.
+   */
   public long extraNanos() {
     long now = clock.getAsLong();
     if (now - crowdedAt >= RUN_QUEUE_LASTS) {
@@ -107,17 +134,23 @@ public final class Patience {
     return Math.max(crowded, learned(now));
   }
 
-  /** A timeout with the extra time. */
+  /** Returns the timeout plus the current extra time. */
   public Duration stretch(Duration timeout) {
     return timeout.plusNanos(extraNanos());
   }
 
-  /** The time to add before a process halts itself, which costs far more than an election. */
+  /**
+   * Returns the time to add to a timeout after which the process halts itself. This is three times
+   * the usual extra time, because a needless halt costs far more than a needless election.
+   */
   public Duration extraBeforeHalt() {
     return Duration.ofNanos(MARGIN * extraNanos());
   }
 
-  /** Whether a wait has passed its timeout and the extra time. Costs nothing before the timeout. */
+  /**
+   * Returns whether a wait has lasted longer than its timeout plus the extra time. The call is
+   * cheap before the timeout has passed, because it does not compute the extra time until then.
+   */
   public boolean isOverdue(long waited, long timeout) {
     return waited > timeout && waited > timeout + extraNanos();
   }

@@ -6,11 +6,12 @@ import java.nio.file.Path;
 import java.util.function.DoubleSupplier;
 
 /**
- * The number of threads that want to run on each core of this machine at this moment. Only Linux
- * tells; elsewhere the number is 0.
+ * Supplies the current number of runnable threads per core of this machine. Only Linux provides
+ * this number; on other systems the result is 0.
  *
- * <p>A load average would not do. It needs a minute to show that other programs have begun, and it
- * still shows the store's own work when a lost leader has stopped that work.
+ * <p>The load average reacts too slowly for this purpose. It needs a minute to show that other
+ * programs have started. It also stays high from the store's own work after the loss of a leader
+ * has stopped that work.
  */
 final class RunQueue implements DoubleSupplier {
   private final Path proc;
@@ -24,13 +25,15 @@ final class RunQueue implements DoubleSupplier {
   public double getAsDouble() {
     try {
       if (cores == 0) {
-        // The threads are those of the whole machine, so a container's own cores would mislead.
+        // Count the cores of the whole machine, not those of this container, because /proc/loadavg
+        // counts the threads of the whole machine.
         cores =
             Files.readAllLines(proc.resolve("stat")).stream()
                 .filter(line -> line.startsWith("cpu") && !line.startsWith("cpu "))
                 .count();
       }
-      // For example "0.10 4.45 10.83 2/181 4711", where 2 threads want to run.
+      // The file contains, for example, "0.10 4.45 10.83 2/181 4711". The 2 before the slash is the
+      // number of runnable threads.
       String text = Files.readString(proc.resolve("loadavg"));
       int slash = text.indexOf('/');
       int threads = Integer.parseInt(text, text.lastIndexOf(' ', slash) + 1, slash, 10);

@@ -1,4 +1,7 @@
-/** Timeouts that follow a slow machine, for both engines, for calls and for toyctl. */
+/**
+ * Extends timeouts while a machine is slow. Both engines, the calls between nodes, and toyctl use
+ * this package.
+ */
 @NullMarked
 package toystore.db.log.patience;
 

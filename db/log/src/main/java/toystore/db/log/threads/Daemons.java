@@ -1,6 +1,9 @@
 package toystore.db.log.threads;
 
-/** Creates daemon threads that have not started. An interrupt ends such a thread silently. */
+/**
+ * Creates unstarted daemon threads. If the task of such a thread throws {@link
+ * InterruptedException}, the thread ends without reporting an error.
+ */
 public final class Daemons {
   /** The work of a thread. */
   @FunctionalInterface

@@ -10,19 +10,30 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Work that a node repeats. After an exception, the task logs a warning, at most once a minute, and
- * runs again at its next time. The same holds if the system refuses to start a thread. Any other
- * {@link Error} halts the node. A task either {@linkplain #start starts} a thread, or its owner has
- * a timer that passes each step to {@link #run}. Thread-safe.
+ * Background work that a node repeats, with uniform handling of failures. Thread-safe.
+ *
+ * <p>If a run throws an exception, the task logs a warning (at most once a minute) and runs again
+ * at the next scheduled time. The task does the same if the operating system refuses to start a
+ * thread. Any other {@link Error} halts the node.
+ *
+ * <p>There are two ways to use a task. {@link #start} runs the work on a new thread. Alternatively,
+ * the owner of the task has its own timer, and calls {@link #run} for each run.
  */
 public final class PeriodicTask implements AutoCloseable {
   private static final Duration BETWEEN_WARNINGS = Duration.ofMinutes(1);
 
-  /** A process can have several nodes, whose threads descend from the one that starts the node. */
+  /**
+   * The callback that halts the node to which the current thread belongs. It is an inheritable
+   * thread-local, because one process can contain several nodes, and the threads of each node
+   * descend from the thread that started the node.
+   */
   private static final ThreadLocal<BiConsumer<String, Throwable>> HALT =
       new InheritableThreadLocal<>();
 
-  /** One run of a task. It catches only the failures that are ordinary for it. */
+  /**
+   * One run of a task. A step should catch only the failures that it expects, and leave all other
+   * failures to the task.
+   */
   @FunctionalInterface
   public interface Step {
     void run() throws Exception;
@@ -40,30 +51,44 @@ public final class PeriodicTask implements AutoCloseable {
     this.interruptible = interruptible;
   }
 
-  /** Creates a task that is never interrupted, so that it may use H2. */
+  /**
+   * Creates a task whose thread is never interrupted, not even by {@link #close}. Work that uses H2
+   * needs such a task.
+   */
   public static PeriodicTask named(String name) {
     return new PeriodicTask(name, false);
   }
 
   /**
-   * Creates a task whose thread {@link #close} interrupts. An owner that runs the steps on a thread
-   * of its own may interrupt them too.
+   * Creates a task whose thread is interrupted by {@link #close}. If the owner of the task runs the
+   * steps on its own thread instead, the owner may interrupt that thread.
    */
   public static PeriodicTask interruptible(String name) {
     return new PeriodicTask(name, true);
   }
 
-  /** Sets what halts the node of the tasks that this thread and its descendants will create. */
+  /**
+   * Sets the callback that halts the node after a fatal error in a task. The callback applies to
+   * all tasks that are created afterwards by the current thread, or by threads that descend from
+   * it.
+   */
   public static void haltWith(BiConsumer<String, Throwable> halt) {
     HALT.set(halt);
   }
 
-  /** Starts a daemon thread that pauses and then runs the step, until this task is closed. */
+  /**
+   * Starts a daemon thread that alternately pauses and runs the step, until this task is closed.
+   * The thread begins with a pause.
+   */
   public void start(Thread.Builder kind, Duration pause, Step step) {
     start(kind, pause, () -> pause, step);
   }
 
-  /** Like the other {@code start}, but asks for the length of each pause after the first one. */
+  /**
+   * Starts a daemon thread that alternately pauses and runs the step, with pauses of varying
+   * length. The first pause lasts for {@code first}, and {@code pause} supplies the length of each
+   * later pause.
+   */
   public void start(Thread.Builder kind, Duration first, Supplier<Duration> pause, Step step) {
     Runnable loop =
         () -> {
@@ -85,7 +110,10 @@ public final class PeriodicTask implements AutoCloseable {
     }
   }
 
-  /** Runs a step on the current thread, and throws nothing. */
+  /**
+   * Runs a step on the current thread. Never throws: a failure is logged or halts the node, as the
+   * class comment describes.
+   */
   public void run(Step step) {
     try {
       step.run();
@@ -94,7 +122,10 @@ public final class PeriodicTask implements AutoCloseable {
     }
   }
 
-  /** Like {@link #run}, for a step with a result. */
+  /**
+   * Runs a step like {@link #run}, and returns the step's result. Returns {@code afterFailure} if
+   * the step fails.
+   */
   public <T> T call(Callable<T> step, T afterFailure) {
     try {
       return step.call();
@@ -105,10 +136,13 @@ public final class PeriodicTask implements AutoCloseable {
   }
 
   private void report(Throwable failure) {
-    // A full heap ends the JVM at once, so this error means that the system has refused a thread.
+    // A node runs with -XX:+ExitOnOutOfMemoryError, so a full heap ends the JVM at once. An
+    // OutOfMemoryError that arrives here therefore means that the operating system has refused to
+    // start a thread.
     boolean passing = failure instanceof OutOfMemoryError;
     if (failure instanceof Error && !passing && halt != null) {
-      // This call returns only if the node is stopping, or is the copy for a rehearsal.
+      // This call normally halts the process. It returns only if the node is already stopping, or
+      // if the node is a throwaway copy that warms up the JVM before a sale (a rehearsal).
       halt.accept("the task " + name + " failed", failure);
     }
     if (failure instanceof InterruptedException && interruptible) {
@@ -133,7 +167,7 @@ public final class PeriodicTask implements AutoCloseable {
     return closed.getCount() == 0;
   }
 
-  /** Starts no further run. Does not wait for a run that is in progress. */
+  /** Prevents further runs. Does not wait for a run that is in progress. */
   @Override
   public void close() {
     closed.countDown();

@@ -1,4 +1,4 @@
-/** The background threads of a node, and what happens when their periodic work fails. */
+/** Creates the background threads of a node, and handles failures of their periodic work. */
 @NullMarked
 package toystore.db.log.threads;
 

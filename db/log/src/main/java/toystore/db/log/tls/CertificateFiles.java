@@ -9,32 +9,36 @@ import java.util.List;
 
 /** The names of the files in a directory with certificates. */
 public record CertificateFiles(Path directory) {
-  /** The name of the operator whose certificate toyctl uses. */
+  /** The name of the operator certificate that toyctl uses. */
   public static final String OPERATOR = "operator";
 
-  /** The name of the monitoring program that toyctl starts. */
+  /** The name of the certificate for the monitoring program that toyctl starts. */
   public static final String MONITOR = "monitor";
 
   private static final String SUFFIX = ".pem";
 
-  /** The certificates of the authorities that every node and operator trusts. */
+  /**
+   * Returns the file with the certificates of the certificate authorities that every node and
+   * operator trusts.
+   */
   public Path authority() {
     return directory.resolve("ca" + SUFFIX);
   }
 
   /**
-   * The private key of the authority. Only the command that issues certificates needs this file.
+   * Returns the file with the private key of the certificate authority. Only the command that
+   * issues certificates needs this file.
    */
   public Path authorityKey() {
     return directory.resolve("ca-key" + SUFFIX);
   }
 
-  /** The file with the access tokens of clients. */
+  /** Returns the file with the access tokens of clients. */
   public Path tokens() {
     return directory.resolve("tokens");
   }
 
-  /** The private key and the certificate of a node, person or program. */
+  /** Returns the file with the private key and the certificate of a node, person or program. */
   public Path of(String name) {
     return directory.resolve(name + SUFFIX);
   }

@@ -10,8 +10,10 @@ import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encrypts open connections. To end an encrypted connection at once, close the original socket: the
- * encrypted one would wait for a thread that is blocked in a write.
+ * Adds TLS to sockets that are already connected.
+ *
+ * <p>To end an encrypted connection at once, close the original socket and not the {@link
+ * SSLSocket}. Closing the {@code SSLSocket} would wait for any thread that is blocked in a write.
  */
 public final class EncryptedSockets {
   private EncryptedSockets() {}
@@ -39,7 +41,8 @@ public final class EncryptedSockets {
    *
    * @param name the name of the node, which its certificate must contain
    * @param timeoutMs how long to wait for each message of the other side
-   * @throws IOException if another node or nobody with a valid certificate answers in time
+   * @throws IOException if the other side is a different node, has no valid certificate, or does
+   *     not answer in time
    */
   public static SSLSocket toNode(SSLContext context, Socket socket, String name, int timeoutMs)
       throws IOException {

@@ -23,7 +23,8 @@ public final class OwnerOnlyFile {
     THIS_USER,
 
     /**
-     * The owner of the directory. Nodes run as this user, while root may renew their certificates.
+     * The owner of the file's directory. Nodes run as this user, and must be able to read their
+     * certificates even if root has renewed them.
      */
     DIRECTORY_OWNER
   }
@@ -35,7 +36,7 @@ public final class OwnerOnlyFile {
    */
   public static void replace(Path file, byte[] content, Reader reader) throws IOException {
     Path directory = Objects.requireNonNull(file.toAbsolutePath().getParent());
-    // Java gives temporary files to their owner only.
+    // Java creates a temporary file with permissions for its owner only.
     Path temporary = Files.createTempFile(directory, ".new-", ".tmp");
     try {
       if (reader == Reader.DIRECTORY_OWNER) {
@@ -48,7 +49,8 @@ public final class OwnerOnlyFile {
   }
 
   private static void giveTo(UserPrincipal owner, Path file) throws IOException {
-    // Another process of the owner could replace the file by a link to a file of root.
+    // Do not follow symbolic links. Another process of the directory's owner could replace the file
+    // with a link to a file of root, and this method would then give away root's file.
     FileOwnerAttributeView view =
         Files.getFileAttributeView(file, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS);
     if (view.getOwner().equals(owner)) {
@@ -57,7 +59,8 @@ public final class OwnerOnlyFile {
     try {
       view.setOwner(owner);
     } catch (FileSystemException e) {
-      // Only root can give files away. The file of another user stays with this user.
+      // Only root can change the owner of a file. If this process runs as another user, that user
+      // remains the owner.
       LOG.log(Level.DEBUG, "the new file stays with the user of this process", e);
     }
   }

@@ -19,10 +19,10 @@ import javax.net.ssl.SSLSession;
 public record PeerIdentity(String cluster, PeerRole role, String name) {
   private static final String SCHEME = "toystore:";
 
-  /** The type of a URI among the subject alternative names. */
+  /** The number that X.509 uses for a subject alternative name of the type URI. */
   private static final int URI_TYPE = 6;
 
-  /** The URI that contains this owner. */
+  /** Returns the URI that identifies this owner in a certificate. */
   public String uri() {
     return SCHEME + cluster + "/" + role.word() + "/" + name;
   }
@@ -30,7 +30,7 @@ public record PeerIdentity(String cluster, PeerRole role, String name) {
   /**
    * Reads the owner of a certificate.
    *
-   * @throws CertificateException if the certificate does not name an owner in a store
+   * @throws CertificateException if the certificate contains no valid {@code toystore:} URI
    */
   public static PeerIdentity of(X509Certificate certificate) throws CertificateException {
     Collection<List<?>> names = certificate.getSubjectAlternativeNames();
@@ -49,7 +49,8 @@ public record PeerIdentity(String cluster, PeerRole role, String name) {
   /**
    * Reads the owner of the first certificate in a chain.
    *
-   * @throws CertificateException if the certificate does not name an owner in a store
+   * @throws CertificateException if the chain is empty, or if the certificate contains no valid
+   *     {@code toystore:} URI
    */
   public static PeerIdentity of(Certificate[] chain) throws CertificateException {
     if (chain.length > 0 && chain[0] instanceof X509Certificate certificate) {
@@ -62,7 +63,8 @@ public record PeerIdentity(String cluster, PeerRole role, String name) {
    * Reads the owner of the certificate with which the other side of a connection has identified
    * itself.
    *
-   * @throws SSLPeerUnverifiedException if the other side has no certificate of a store
+   * @throws SSLPeerUnverifiedException if the other side has sent no certificate with a valid
+   *     {@code toystore:} URI
    */
   static PeerIdentity of(SSLSession session) throws SSLPeerUnverifiedException {
     try {

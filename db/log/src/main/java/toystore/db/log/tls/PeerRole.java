@@ -3,7 +3,7 @@ package toystore.db.log.tls;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What the owner of a certificate may do in a store. */
+/** The role of a certificate's owner, which determines what the owner may do in a store. */
 public enum PeerRole {
   /** A node of the catalog. */
   CATALOG,

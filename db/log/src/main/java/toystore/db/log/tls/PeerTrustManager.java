@@ -8,8 +8,9 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Accepts certificates that an authority of the store has issued to a node or operator of the same
- * store.
+ * Decides which TLS peers this process trusts. A peer's certificate must be issued by a certificate
+ * authority of the store. Its owner must belong to the same store, and must pass the given
+ * predicate. The owner of a server's certificate must also be a node.
  */
 final class PeerTrustManager extends X509ExtendedTrustManager {
   private final ProcessCertificate own;

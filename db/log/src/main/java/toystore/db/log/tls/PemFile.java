@@ -42,13 +42,13 @@ public record PemFile(@Nullable PrivateKey key, List<X509Certificate> certificat
     certificates = List.copyOf(certificates);
   }
 
-  /** The private key. */
+  /** Returns the private key, and throws if the file contains none. */
   public PrivateKey requireKey() {
     return Objects.requireNonNull(key, "the private key");
   }
 
   /**
-   * Reads a file that contains certificates, but no private key.
+   * Reads a file that contains certificates. The file need not contain a private key.
    *
    * @throws IOException if the file is unreadable or invalid; the message names the file
    */
@@ -106,12 +106,15 @@ public record PemFile(@Nullable PrivateKey key, List<X509Certificate> certificat
   }
 
   /**
-   * Writes the file, which only its owner can read. If root writes it, it belongs to the owner of
-   * the directory, except the private key of an authority. A process that reads the file at the
-   * same time gets either the old or the new content.
+   * Writes this content to a file that only its owner can read. A process that reads the file at
+   * the same time gets either the old or the new content.
+   *
+   * <p>If root writes the file, the owner of the directory becomes the owner of the file. The
+   * exception is a file with the private key of a certificate authority, which root keeps.
    */
   public void write(Path file) throws IOException {
-    // Nodes never need the private key of the authority.
+    // Nodes run as the directory's owner and never need the authority's private key, so that user
+    // does not get the file.
     boolean authorityKey = key != null && certificates.getFirst().getBasicConstraints() >= 0;
     OwnerOnlyFile.replace(
         file,
@@ -135,7 +138,7 @@ public record PemFile(@Nullable PrivateKey key, List<X509Certificate> certificat
     return text.toString().getBytes(ISO_8859_1);
   }
 
-  /** Does not contain the private key, so that no log message can reveal it. */
+  /** Returns a description without the private key, so that no log message can reveal it. */
   @Override
   public String toString() {
     return "PemFile[" + certificates.getFirst().getSubjectX500Principal() + "]";

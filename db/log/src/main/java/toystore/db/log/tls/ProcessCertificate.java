@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 import toystore.db.log.threads.PeriodicTask;
 
 /**
- * The certificate with which this process identifies itself, and the authorities that it trusts.
- * The files can be replaced while the process runs: connections that begin afterwards use the new
- * files. Connections that exist continue.
+ * The certificate with which this process identifies itself, and the certificate authorities that
+ * it trusts. The files can be replaced while the process runs. New connections then use the new
+ * files, and existing connections stay open.
  */
 public final class ProcessCertificate {
   private static final System.Logger LOG = System.getLogger(ProcessCertificate.class.getName());
@@ -33,25 +33,26 @@ public final class ProcessCertificate {
   /** The only version of TLS that nodes speak. */
   public static final String PROTOCOL = "TLSv1.3";
 
-  /** How long before its end a certificate should be renewed. */
+  /** How long before its expiry a certificate should be renewed. */
   public static final Duration RENEWAL_TIME = Duration.ofDays(21);
 
   private static final long WARNING_NANOS = Duration.ofDays(1).toNanos();
 
-  /** How often a process looks for changed files, at most. */
+  /** The shortest time between two automatic checks for changed files. */
   private static final long CHECK_NANOS = Duration.ofSeconds(1).toNanos();
 
   /**
-   * How long the two sides of a connection may skip the exchange of certificates when they connect
-   * again. A peer whose certificate has expired could otherwise connect for a day.
+   * How long a TLS session can be resumed. A resumed session skips the exchange of certificates.
+   * With the default limit, a peer could still connect for a day after its certificate has expired.
    */
   public static final int SESSION_SECONDS = 600;
 
   /**
-   * One state of the files.
+   * The content of the process's certificate file and of the authorities' file, as read at one
+   * time.
    *
-   * @param alias identifies this state, so that a connection never combines an old certificate with
-   *     a new key
+   * @param alias identifies this version, so that a handshake never combines an old certificate
+   *     with a new private key
    */
   public record Version(
       String alias,
@@ -68,7 +69,10 @@ public final class ProcessCertificate {
   private volatile Version current;
   private volatile Version previous;
 
-  /** Why the files could last not be used, so that the log does not repeat the reason. */
+  /**
+   * The error message of the last failed attempt to reload the files. It is kept so that the same
+   * warning is not logged repeatedly.
+   */
   private volatile String reason = "";
 
   private ProcessCertificate(Path ownFile, Path authorityFile) throws IOException {
@@ -126,7 +130,10 @@ public final class ProcessCertificate {
     return owner;
   }
 
-  /** Whether another node has the same role, as all members of a group of replicas have. */
+  /**
+   * Returns whether the peer has the same role as this process. All replicas of one group have the
+   * same role.
+   */
   public boolean hasSameRole(PeerIdentity peer) {
     return peer.role() == owner.role();
   }
@@ -136,7 +143,10 @@ public final class ProcessCertificate {
     return newest().chain().getFirst().getNotAfter().toInstant();
   }
 
-  /** The files as they are now, if they are valid, and otherwise as they were last. */
+  /**
+   * Returns the newest valid version of the files. At most once a second, this method first reloads
+   * changed files and checks whether the certificate expires soon.
+   */
   public Version newest() {
     long now = System.nanoTime();
     long check = nextCheck.get();
@@ -148,11 +158,11 @@ public final class ProcessCertificate {
   }
 
   /**
-   * Looks for changed files from time to time, and warns before the certificate expires. Without
-   * this method, a process notices both only when a connection begins. The connections between the
-   * nodes of a store can last for months.
+   * Starts a background task that reloads changed files and warns before the certificate expires.
+   * Without this task, the process makes these checks only when a connection begins. That is too
+   * rare, because the connections between the nodes of a store can last for months.
    *
-   * @param interval the time between two looks
+   * @param interval the time between two checks
    */
   public void watch(Duration interval) {
     PeriodicTask.named("certificate").start(Thread.ofVirtual(), interval, this::newest);
@@ -176,8 +186,9 @@ public final class ProcessCertificate {
   }
 
   /**
-   * Reads the files again if they have changed. Files that could not be used are read again at each
-   * check, because a new owner or new permissions do not change the modification time.
+   * Reloads the files if their modification times differ from those of the version in use. If the
+   * changed files cannot be used, each later call tries them again. This is necessary because
+   * correcting a file's owner or permissions does not change its modification time.
    */
   public void useChangedFiles() {
     try {
@@ -198,31 +209,44 @@ public final class ProcessCertificate {
     }
   }
 
-  /** The state of the files with this alias. */
+  /**
+   * Returns the current version of the files if it has this alias, and otherwise the previous
+   * version.
+   */
   public Version withAlias(String alias) {
     Version now = current;
     return now.alias().equals(alias) ? now : previous;
   }
 
-  /** Presents the certificate to the other side of each connection. */
+  /**
+   * Returns a key manager that presents the newest certificate to the other side of each
+   * connection.
+   */
   public KeyManager keyManager() {
     return new OwnKeyManager(this);
   }
 
   /**
-   * Accepts certificates of the same store whose owner the predicate accepts. If the connection was
-   * opened to a host, the certificate must be valid for this host.
+   * Returns a trust manager that accepts a certificate if its owner belongs to the same store and
+   * passes the predicate. If the connection was opened to a host, the certificate must also be
+   * valid for that host.
    */
   public TrustManager trustManager(Predicate<PeerIdentity> accepted) {
     return new PeerTrustManager(this, accepted);
   }
 
-  /** Creates a context for connections to and from the owners that the predicate accepts. */
+  /**
+   * Creates a TLS context for incoming and outgoing connections. The context accepts only peers
+   * that pass the predicate.
+   */
   public SSLContext context(Predicate<PeerIdentity> accepted) {
     return context(accepted, null);
   }
 
-  /** Like the other method, with this implementation of TLS; null stands for that of the JDK. */
+  /**
+   * Creates a TLS context like {@link #context(Predicate)}, but with the given implementation of
+   * TLS. If {@code provider} is null, the context uses the JDK's implementation.
+   */
   public SSLContext context(Predicate<PeerIdentity> accepted, @Nullable Provider provider) {
     try {
       SSLContext context =

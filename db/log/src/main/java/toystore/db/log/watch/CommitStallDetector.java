@@ -15,7 +15,10 @@ public final class CommitStallDetector {
   /** The message for {@code LogListener.fatal} if the leader is stalled. */
   public static final String FAILURE = "this member leads and commits nothing";
 
-  /** How long a leader may commit nothing. A slow disk or a slow majority needs much less time. */
+  /**
+   * How long a leader may commit nothing before it counts as stalled. Even with a slow disk or slow
+   * followers, a commit takes much less time.
+   */
   private static final Duration MAX_STALL = Duration.ofSeconds(15);
 
   private final int maxChecks;
@@ -39,9 +42,10 @@ public final class CommitStallDetector {
    * Creates a detector.
    *
    * @param maxChecks the number of consecutive checks without progress after which the leader
-   *     counts as stalled. The detector counts checks instead of seconds, because time also passes
-   *     while the process is suspended.
-   * @param extraChecks the further checks while the machine is slow
+   *     counts as stalled. The detector counts checks instead of seconds, so that a suspension of
+   *     the process does not look like a stall
+   * @param extraChecks supplies the number of checks that are added to {@code maxChecks} while the
+   *     machine is slow
    */
   CommitStallDetector(int maxChecks, LongSupplier extraChecks) {
     this.maxChecks = maxChecks;
@@ -52,7 +56,7 @@ public final class CommitStallDetector {
     submitted.increment();
   }
 
-  /** A command was committed or has failed. */
+  /** Records that a command was committed or has failed. */
   public void commandCompleted() {
     completed.increment();
   }
@@ -60,9 +64,10 @@ public final class CommitStallDetector {
   /**
    * Makes one check. The caller must always use the same thread.
    *
-   * @param canCommit whether this member leads and enough followers have kept up with its log. If
-   *     not, it cannot commit anything, and another leader could not either. The detector then
-   *     begins to count anew, because a leader needs time after the followers have returned
+   * @param canCommit whether this member is the leader and enough followers have kept up with its
+   *     log. Without these followers no leader could commit anything, so the lack of progress is
+   *     not a stall. False resets the count of checks, because the leader needs some time after the
+   *     followers have returned
    * @return whether the leader is stalled
    */
   public boolean checkStalled(boolean canCommit) {
@@ -73,7 +78,8 @@ public final class CommitStallDetector {
     boolean noProgress = canCommit && submitted.sum() > done && done == completedAtLastCheck;
     completedAtLastCheck = done;
     checksWithoutProgress = noProgress ? checksWithoutProgress + 1 : 0;
-    // The first comparison spares a healthy node from reading the load of the machine.
+    // The first comparison is only a shortcut, so that a healthy node does not read the machine's
+    // load at each check.
     return checksWithoutProgress >= maxChecks
         && checksWithoutProgress >= maxChecks + extraChecks.getAsLong();
   }

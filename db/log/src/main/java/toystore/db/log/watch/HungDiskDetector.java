@@ -7,28 +7,40 @@ import toystore.db.log.threads.Daemons;
 import toystore.db.log.threads.PeriodicTask;
 
 /**
- * Notices that a write or a sync of a log does not end, for example because the disk hangs. Such a
- * member would neither serve nor end, and its followers or its leader could wait for it.
+ * Detects that a write or a sync of the Raft log never returns, for example because the disk hangs.
+ * Without this detector, the member would keep running but do no work, and its followers or its
+ * leader could keep waiting for it.
  *
- * <p>A thread that writes usually holds locks, which the other threads of the member need sooner or
- * later. This class uses its own thread and never waits without a limit.
+ * <p>The hanging thread usually holds locks, so sooner or later the other threads of the member
+ * block too. Therefore the detector has its own thread, and each of its waits has a time limit.
  */
 public final class HungDiskDetector implements Closeable {
-  /** The usual duration of one check. Even a slow disk syncs much faster than all checks take. */
+  /**
+   * The usual value for how long one check waits for the running writes. The disk counts as hung
+   * only after {@link #MAX_CHECKS} failed checks, and even a slow disk syncs in much less time than
+   * that.
+   */
   public static final Duration CHECK_TIME = Duration.ofSeconds(1);
 
   /** The message for {@code LogListener.fatal} if the disk hangs. */
   public static final String FAILURE = "a write or a sync of the Raft log does not end";
 
-  /** Several checks, because a process that was suspended misses at most one of them. */
+  /**
+   * The number of consecutive failed checks after which the disk counts as hung. The detector makes
+   * several short checks instead of one long wait, so that a suspension of the process makes at
+   * most one check fail.
+   */
   private static final int MAX_CHECKS = 15;
 
   /** The writes of one member to its log and to the file with its vote. */
   public interface LogWrites {
-    /** Whether all writes and syncs that are in progress now end within this time. */
+    /**
+     * Waits up to the given time for the writes and syncs that are in progress, and returns whether
+     * all of them have finished.
+     */
     boolean endWithin(Duration time) throws InterruptedException;
 
-    /** Index up to which entries are durable. This method never blocks. */
+    /** Returns the index up to which entries are durable. This method never blocks. */
     long syncedIndex();
   }
 
@@ -43,7 +55,8 @@ public final class HungDiskDetector implements Closeable {
    * Creates a detector that has not started.
    *
    * @param checkTime the duration of one check
-   * @param patience adds checks, because the thread that writes may only be waiting for a core
+   * @param patience raises the number of allowed failed checks while the machine is overloaded,
+   *     because the writing thread may then only be waiting for a CPU core
    * @param onHang called once if the disk hangs; must make the member fail
    */
   public HungDiskDetector(
@@ -62,12 +75,13 @@ public final class HungDiskDetector implements Closeable {
   private void run() throws InterruptedException {
     int failedChecks = 0;
     long syncedBefore = writes.syncedIndex();
-    // The first comparison spares a healthy node from reading the load of the machine.
+    // The first comparison is only a shortcut, so that a healthy node does not read the machine's
+    // load at each check.
     while (failedChecks < MAX_CHECKS
         || failedChecks < MAX_CHECKS + patience.extraBeforeHalt().dividedBy(checkTime)) {
       boolean ended = checks.call(() -> writes.endWithin(checkTime), true);
-      // On a slow disk under load, there may always be a write in progress. But then the number
-      // of synced entries grows.
+      // On a slow disk under load, there may always be a write in progress. So a check also passes
+      // if the synced index has advanced.
       long synced = writes.syncedIndex();
       failedChecks = ended || synced != syncedBefore ? 0 : failedChecks + 1;
       syncedBefore = synced;

@@ -1,4 +1,7 @@
-/** Finds members that neither work nor end. Every engine uses these classes. */
+/**
+ * Detects that a member is stuck: its process still runs, but it makes no progress. Every engine
+ * uses these classes.
+ */
 @NullMarked
 package toystore.db.log.watch;
 
