@@ -67,7 +67,7 @@ record ChaosReport(
     return new FaultEffectTables(effects);
   }
 
-  /** The number of injected faults of each kind, for the JSON report. */
+  /** Returns the number of injected faults of each kind, for the JSON report. */
   @JsonProperty
   Map<String, Integer> faults() {
     return tables().countOfEachKind();

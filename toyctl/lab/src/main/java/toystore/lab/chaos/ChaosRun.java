@@ -92,7 +92,7 @@ public final class ChaosRun {
         new NeighbourCheck(experiment.monitor(), this::terms, experiment.timeline()::add);
   }
 
-  /** The initial products of a store for this run, as CSV text. */
+  /** Returns the initial products of a store for this run, as CSV text. */
   public static String catalog() {
     StringBuilder csv = new StringBuilder("name,price,quantity,limit,restock\n");
     for (int i = 0; i < PRODUCTS.size(); i++) {

@@ -57,7 +57,7 @@ final class CrashCharts {
         crashes.stream().map(crash -> outage(crash, crash.killedMs())).toList());
   }
 
-  /** The period from the kill until the node has caught up again. */
+  /** Returns the period from the kill until the node has caught up again. */
   private static Span outage(Crash crash, long killedMs) {
     return new Span(
         crash.node() + " is killed and restarts", killedMs, killedMs + crash.caughtUp(), true);

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.lab.check.RequestProblems.Problem;
 
 /**
- * Counts the failed and slow requests that are attributed to one injected fault.
+ * The numbers of failed and slow requests that are attributed to one injected fault.
  *
  * @param fault the fault, or null for the time before the first fault
  * @param unavailable the number of responses with status 503
@@ -23,9 +23,9 @@ record FaultEffect(
     int longWaits,
     long longestWaitMs) {
   /**
-   * Attributes each problem to one fault: the fault that was active when the request began, or else
-   * the first fault that was injected during the request, or else the last fault before the
-   * request.
+   * Attributes each failed or slow request to one fault. This is the fault that was active when the
+   * request began. If no fault was active, it is the first fault that was injected during the
+   * request, or else the last fault before the request.
    *
    * @param faults the faults in the order of their injection; at most one is active at any time
    * @return an effect for each fault, in the same order; if there are problems before the first
@@ -95,7 +95,7 @@ record FaultEffect(
         Math.max(longestWaitMs, other.longestWaitMs));
   }
 
-  /** The name of the kind of fault, for tables. */
+  /** Returns the name of the kind of fault, for tables. */
   String name() {
     return fault == null ? "(before the first fault)" : fault.name();
   }

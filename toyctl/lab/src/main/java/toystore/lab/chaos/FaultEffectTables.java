@@ -18,12 +18,12 @@ final class FaultEffectTables {
     this.effects = List.copyOf(effects);
   }
 
-  /** All injected faults, in the order of their injection. */
+  /** Returns all injected faults, in the order of their injection. */
   List<InjectedFault> faults() {
     return effects.stream().map(FaultEffect::fault).filter(Objects::nonNull).toList();
   }
 
-  /** The number of injected faults of each kind. */
+  /** Returns the number of injected faults of each kind. */
   Map<String, Integer> countOfEachKind() {
     return faults().stream()
         .collect(Collectors.toMap(InjectedFault::name, _ -> 1, Integer::sum, TreeMap::new));

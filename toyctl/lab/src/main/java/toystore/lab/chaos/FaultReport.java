@@ -7,12 +7,12 @@ public interface FaultReport {
   /** Returns whether the store kept all its promises (see docs/internals/correctness.md). */
   boolean holds();
 
-  /** The results of the check of each promise. */
+  /** Returns the results of the check of each promise. */
   PromiseReport proof();
 
-  /** The report as an HTML page. */
+  /** Returns the report as an HTML page. */
   ReportPage page();
 
-  /** The report as text for a terminal. */
+  /** Returns the report as text for a terminal. */
   String text();
 }

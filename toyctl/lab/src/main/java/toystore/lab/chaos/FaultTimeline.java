@@ -15,13 +15,13 @@ public final class FaultTimeline {
    * An event with its description, and its time in milliseconds since the start of the experiment.
    */
   public record Event(long ms, String what) {
-    /** The event as one line of text, with its time in seconds. */
+    /** Returns the event as one line of text, with its time in seconds. */
     public String text() {
       return String.format(Locale.ROOT, "%8.3f s  %s", ms / 1e3, what);
     }
   }
 
-  /** The events as a section of a page. */
+  /** Returns the events as a section of a page. */
   static Section section(List<Event> events) {
     return Section.text(
             "Timeline", events.stream().map(Event::text).collect(Collectors.joining("\n")))

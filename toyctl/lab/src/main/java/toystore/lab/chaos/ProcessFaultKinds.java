@@ -45,8 +45,8 @@ final class ProcessFaultKinds {
   }
 
   /**
-   * The kinds of faults that limit the resources of a process. Call this method only if {@link
-   * ResourceLimitFault#isSupported} is true.
+   * Returns the kinds of faults that limit the resources of a process. Call this method only if
+   * {@link ResourceLimitFault#isSupported} is true.
    */
   List<FaultKind> resourceLimits() {
     return List.of(

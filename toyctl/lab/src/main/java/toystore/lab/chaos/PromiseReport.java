@@ -84,7 +84,7 @@ public record PromiseReport(
         exchanges);
   }
 
-  /** Whether all promises held. */
+  /** Returns whether all promises held. */
   public boolean holds() {
     return ledger.clean() && replicasEqual && stockExact && findingCount == 0;
   }
@@ -155,7 +155,7 @@ public record PromiseReport(
     return audit.finish();
   }
 
-  /** The results as text, for a terminal. */
+  /** Returns the results as text, for a terminal. */
   public String text() {
     return (sales == null ? "" : sales.text() + "\n")
         + (pools == null

@@ -48,17 +48,17 @@ final class RandomChoices {
     return anyOf(store.names(Role.ORDER).stream().filter(name -> !name.equals(leader)).toList());
   }
 
-  /** A random number from 0 up to, but not including, the bound. */
+  /** Returns a random number from 0 up to, but not including, the bound. */
   int number(int bound) {
     return random.nextInt(bound);
   }
 
-  /** A random number from 0 up to, but not including, 1. */
+  /** Returns a random number from 0 up to, but not including, 1. */
   double fraction() {
     return random.nextDouble();
   }
 
-  /** A random duration between 0.1 s and the limit plus 0.1 s. */
+  /** Returns a random duration between 0.1 s and the limit plus 0.1 s. */
   Duration upTo(Duration limit) {
     return Duration.ofMillis(100 + (long) (random.nextDouble() * limit.toMillis()));
   }

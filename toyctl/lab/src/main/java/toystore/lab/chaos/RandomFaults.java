@@ -140,7 +140,7 @@ public final class RandomFaults {
     return selected;
   }
 
-  /** The kinds of faults that this machine does not support, with the reasons. */
+  /** Returns the kinds of faults that this machine does not support, with the reasons. */
   List<String> unsupported() {
     return List.copyOf(unsupported);
   }

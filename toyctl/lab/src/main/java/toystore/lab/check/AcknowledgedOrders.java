@@ -54,7 +54,7 @@ public final class AcknowledgedOrders {
     refused.add(orderId);
   }
 
-  /** The number of acknowledged purchases. */
+  /** Returns the number of acknowledged purchases. */
   public long acknowledged() {
     return acknowledged.size();
   }
@@ -68,7 +68,7 @@ public final class AcknowledgedOrders {
     return Set.copyOf(numbers).size() < numbers.size();
   }
 
-  /** The number of requested purchases that were neither acknowledged nor refused. */
+  /** Returns the number of requested purchases that were neither acknowledged nor refused. */
   public long undecided() {
     return requested.keySet().stream()
         .filter(id -> !acknowledged.containsKey(id) && !refused.contains(id))

@@ -35,7 +35,7 @@ public final class AcknowledgementTimes {
     count++;
   }
 
-  /** The number of acknowledged purchases. */
+  /** Returns the number of acknowledged purchases. */
   public synchronized long count() {
     return count;
   }
@@ -53,8 +53,8 @@ public final class AcknowledgementTimes {
   }
 
   /**
-   * The longest gap that overlaps the given window of time. The gap may begin before the window and
-   * end after the window.
+   * Returns the longest gap that overlaps the given window of time. The gap may begin before the
+   * window and end after the window.
    */
   public synchronized Gap longestGap(long fromNanos, long toNanos) {
     int i = firstAfter(fromNanos);
@@ -71,7 +71,7 @@ public final class AcknowledgementTimes {
     return longest;
   }
 
-  /** The latency of the slowest purchase that was in progress at any time in the window. */
+  /** Returns the latency of the slowest purchase that was in progress at any time in the window. */
   public synchronized Duration slowest(long fromNanos, long toNanos) {
     long slowest = 0;
     for (int i = firstAfter(fromNanos); i < count; i++) {
@@ -87,14 +87,17 @@ public final class AcknowledgementTimes {
     return at >= 0 ? at + 1 : -at - 1;
   }
 
-  /** The number of acknowledgements in each second. The first second begins at the given time. */
+  /**
+   * Returns the number of acknowledgements in each second. The first second begins at the given
+   * time.
+   */
   public List<Integer> perSecond(long fromNanos) {
     return steps(fromNanos, lastNanos(fromNanos - 1), Duration.ofSeconds(1)).stream()
         .map(Step::count)
         .toList();
   }
 
-  /** The time of the last acknowledgement, or the given time if there was none. */
+  /** Returns the time of the last acknowledgement, or the given time if there was none. */
   public synchronized long lastNanos(long otherwise) {
     return count == 0 ? otherwise : ends[count - 1];
   }
@@ -139,7 +142,7 @@ public final class AcknowledgementTimes {
     return steps;
   }
 
-  /** The latencies of all purchases. */
+  /** Returns the latencies of all purchases. */
   public synchronized LatencySummary latencies() {
     LatencySummary.Collector times = new LatencySummary.Collector();
     for (int i = 0; i < count; i++) {

@@ -99,8 +99,8 @@ public final class ExpectedOrder {
 
   /**
    * The value of each ticket in cents. The sum can exceed {@code moneyLeft}, the part of the
-   * order's price that has not been refunded. {@link #valueOf} then scales a copy of the values
-   * down.
+   * order's price that has not been refunded. {@link #valueOf} therefore first lowers a copy of the
+   * values until their sum fits.
    */
   private final long[] values;
 

@@ -20,8 +20,8 @@ public final class OrderReadChecker {
   }
 
   /**
-   * Whether a client has already observed the order. If so, every read that begins now must find
-   * the order.
+   * Returns whether a client has already observed the order. If so, every read that begins now must
+   * find the order.
    */
   public boolean isKnown(long number) {
     return observed.containsKey(number);
@@ -55,7 +55,7 @@ public final class OrderReadChecker {
     return newest.get();
   }
 
-  /** The number of orders that clients have observed. */
+  /** Returns the number of orders that clients have observed. */
   public long count() {
     return observed.size();
   }

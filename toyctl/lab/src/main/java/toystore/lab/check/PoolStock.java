@@ -100,12 +100,12 @@ final class PoolStock {
         });
   }
 
-  /** The reserved and sold units of the hall. */
+  /** Returns the number of the hall's seats that are reserved or sold. */
   long takenOfHall() {
     return taken(venue.hall()).now;
   }
 
-  /** The most units of the hall that a customer has ever had. */
+  /** Returns the most seats in the hall that one customer has ever had. */
   long mostPerCustomer() {
     return mostPerCustomer;
   }

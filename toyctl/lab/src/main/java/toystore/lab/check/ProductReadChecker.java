@@ -41,8 +41,8 @@ public final class ProductReadChecker {
   }
 
   /**
-   * The newest version that any client has observed. A read that begins now must not return an
-   * older one.
+   * Returns the newest version that any client has observed. A read that begins now must not return
+   * an older one.
    */
   public long newestVersion(String name) {
     Register register = register(name);

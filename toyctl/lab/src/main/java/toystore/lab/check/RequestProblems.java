@@ -50,7 +50,7 @@ public final class RequestProblems {
     problems.add(problem);
   }
 
-  /** All problems so far, in the order in which the requests ended. */
+  /** Returns all problems so far, in the order in which the requests ended. */
   public synchronized List<Problem> all() {
     return List.copyOf(problems);
   }

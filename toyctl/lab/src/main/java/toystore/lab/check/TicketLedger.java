@@ -94,7 +94,7 @@ public final class TicketLedger {
     return venue;
   }
 
-  /** The numbers of the venue's orders in the feed. */
+  /** Returns the numbers of the venue's orders in the feed. */
   synchronized List<Long> orders() {
     return List.copyOf(orders.keySet());
   }

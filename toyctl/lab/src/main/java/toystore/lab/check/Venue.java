@@ -39,7 +39,7 @@ public record Venue(
     }
   }
 
-  /** The pools of each product, in the form of the API. */
+  /** Returns the pools that each product uses, as the API's {@link PoolUse} records. */
   public Map<String, List<PoolUse>> uses() {
     Map<String, List<PoolUse>> uses = new HashMap<>();
     tickets.forEach((name, ticket) -> uses.put(name, ticket.poolUses()));

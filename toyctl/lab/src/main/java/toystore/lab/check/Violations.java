@@ -39,7 +39,7 @@ public final class Violations {
     return count;
   }
 
-  /** The descriptions of the first violations. */
+  /** Returns the descriptions of the first violations. */
   public synchronized List<String> first() {
     return Stream.concat(losses.stream(), others.stream()).limit(KEPT).toList();
   }

@@ -35,27 +35,29 @@ public final class WorkloadMonitor {
     return acknowledgements;
   }
 
-  /** The requests that failed or took long, with their times. */
+  /** Returns the requests that failed or took long, with their times. */
   public RequestProblems problems() {
     return problems;
   }
 
-  /** The number of product and order reads with a response. */
+  /** Returns the number of product and order reads with a response. */
   public LongAdder reads() {
     return reads;
   }
 
-  /** The number of purchases that were refused because the stock was too small. */
+  /** Returns the number of purchases that were refused because the stock was too small. */
   public LongAdder outOfStock() {
     return outOfStock;
   }
 
-  /** The number of requests that a front end answered with status 503. */
+  /** Returns the number of requests that a front end answered with status 503. */
   public LongAdder unavailable() {
     return unavailable;
   }
 
-  /** The number of requests without a response, because of a timeout or a failed connection. */
+  /**
+   * Returns the number of requests without a response, because of a timeout or a failed connection.
+   */
   public LongAdder unanswered() {
     return unanswered;
   }

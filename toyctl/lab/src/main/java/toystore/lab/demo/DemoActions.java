@@ -31,7 +31,7 @@ final class DemoActions {
     this.kept = kept;
   }
 
-  /** Whether the user wants to keep the data of the store. */
+  /** Returns whether the user wants to keep the data of the store. */
   boolean kept() {
     return kept;
   }

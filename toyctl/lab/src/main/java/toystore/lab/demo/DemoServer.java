@@ -53,12 +53,15 @@ final class DemoServer implements AutoCloseable {
     server.start();
   }
 
-  /** The address of the store's page. */
+  /** Returns the address of the store's page. */
   String url() {
     return "http://127.0.0.1:" + server.getAddress().getPort() + "/";
   }
 
-  /** The address of the console, with the token that the actions need. */
+  /**
+   * Returns the URL of the console. It contains the secret token that a request needs to perform an
+   * action.
+   */
   String consoleUrl() {
     return url() + "console#token=" + guard.token();
   }

@@ -70,12 +70,12 @@ public final class InteractiveDemo implements AutoCloseable {
         .withNetworkFaults();
   }
 
-  /** The address of the store's page. */
+  /** Returns the address of the store's page. */
   public String url() {
     return server.url();
   }
 
-  /** The address of the console. Whoever knows this address can kill nodes. */
+  /** Returns the address of the console. Whoever knows this address can kill nodes. */
   public String consoleUrl() {
     return server.consoleUrl();
   }
@@ -93,7 +93,7 @@ public final class InteractiveDemo implements AutoCloseable {
     }
   }
 
-  /** Whether the user wants to keep the data of the store. */
+  /** Returns whether the user wants to keep the data of the store. */
   public boolean kept() {
     return actions.kept();
   }
