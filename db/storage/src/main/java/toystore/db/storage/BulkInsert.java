@@ -29,7 +29,11 @@ public final class BulkInsert<R> {
   private final int columns;
   private final Binder<R> binder;
 
-  /** H2 caches a parsed statement by its text, so there are only these two texts. */
+  /**
+   * The statement that inserts {@link #ROWS_PER_STATEMENT} rows. Leftover rows are inserted singly
+   * with {@link #oneRow}. There are no statements for other numbers of rows, because H2 caches
+   * parsed statements by their text.
+   */
   private final String manyRows;
 
   private final String oneRow;

@@ -72,11 +72,13 @@ final class DamageClassifier {
   }
 
   /**
-   * Whether a single allocation did not fit into the heap while a file was opened. H2 allocates as
-   * many bytes as a length field in the file says, so a damaged length field can have this effect.
-   * H2 reads an undamaged file page by page, which takes little memory. If the heap was almost full
-   * already, it is too small for the data, which does not show damage. The JVM throws the same
-   * error if the operating system allows no further thread.
+   * Returns whether the failure is a single allocation that was too large for the heap. While a
+   * file is being opened, this shows damage: H2 allocates as many bytes as a length field in the
+   * file says, whereas it reads an undamaged file page by page with little memory.
+   *
+   * <p>Two other causes of an {@link OutOfMemoryError} do not show damage, so this method returns
+   * false for them. The heap may have been almost full already, which means that it is too small
+   * for the data. Or the operating system may have refused to start another thread.
    */
   private static boolean isOversizedAllocation(Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
@@ -89,7 +91,11 @@ final class DamageClassifier {
     return false;
   }
 
-  /** The JVM collects all garbage before it gives up an allocation. */
+  /**
+   * Returns whether the heap was almost full after the last garbage collection. This shows the live
+   * data at the time of the failed allocation, because the JVM collects all garbage before it lets
+   * an allocation fail.
+   */
   private static boolean wasHeapAlmostFull() {
     long usedAfterCollection =
         ManagementFactory.getMemoryPoolMXBeans().stream()

@@ -17,21 +17,28 @@ import org.h2.engine.Constants;
  * One H2 file. One platform thread writes the file, and a small pool of connections reads it.
  * Thread-safe.
  *
- * <p>Every COMMIT, CHECKPOINT and compaction runs on the writer thread. By default, H2 writes one
- * table after another while transactions run, so a crash can leave a part of a commit in the file.
- * With {@code WRITE_DELAY=0} and a single writer, H2 writes all tables at the same moment ({@code
- * TornCommitTest}). That moment can be in the middle of a large transaction, which the next opening
- * then rolls back ({@link InterruptedCommit}). So a crash leaves a whole commit or nothing of it.
+ * <p>A crash leaves either all of a commit in the file or nothing of it. H2 does not guarantee this
+ * by default, because it writes one table after another while transactions run. Therefore this
+ * class sets {@code WRITE_DELAY=0}, and runs every COMMIT, CHECKPOINT and compaction on the writer
+ * thread. H2 then writes a consistent state of all tables at once (see {@code TornCommitTest}). H2
+ * can still write in the middle of a large transaction. After a crash, the next opening rolls that
+ * transaction back (see {@link InterruptedCommit}).
  *
  * <p>Every exception in a transaction is fatal. The database then calls {@code onFatal} once, and
  * this callback must halt the process. A restarted replica is correct, but a replica that continues
  * after a failed write may be wrong.
  *
- * <p>H2 syncs only for {@code CHECKPOINT SYNC} and when it shortens the file. Its lock does not
- * protect against a second opening in the same JVM. A statement during a shutdown fails as if the
- * file were damaged, so closing ignores the errors of readers.
+ * <p>Note these properties of H2:
  *
- * <p>Closing is a checkpoint and {@code SHUTDOWN IMMEDIATELY}, so it is bounded.
+ * <ul>
+ *   <li>H2 syncs the file only for {@code CHECKPOINT SYNC} and when it truncates the file.
+ *   <li>H2's file lock does not prevent the same JVM from opening the file a second time.
+ *   <li>A statement that runs during a shutdown fails as if the file were damaged. So the errors of
+ *       readers do not count as damage while the database is closing.
+ * </ul>
+ *
+ * <p>{@link #close} takes a bounded time, because it only runs a checkpoint and {@code SHUTDOWN
+ * IMMEDIATELY}.
  */
 public final class Database implements AutoCloseable {
   /** The suffix that H2 appends to the name of a database file. */
@@ -54,7 +61,7 @@ public final class Database implements AutoCloseable {
   }
 
   /**
-   * The sizes of the cache and of the pool of one database.
+   * The sizes of the page cache and of the connection pool of one database.
    *
    * @param cacheKb size of H2's page cache, in KiB
    * @param readConnections maximum number of connections in the read pool
@@ -81,10 +88,12 @@ public final class Database implements AutoCloseable {
   }
 
   /**
-   * Copies a database that no process writes, with the list that its recovery from a crash needs.
-   * Both paths lack the suffix.
+   * Copies the file of a database that no process is writing. Also copies its list of {@link
+   * UnsyncedWrites}, which the recovery from a crash needs. Pass both paths without the suffix
+   * {@code .mv.db}.
    *
-   * @throws IOException also if a process has written the database during the copy
+   * @throws IOException if the copying fails, or if a process has written the database during the
+   *     copying
    */
   public static void copy(Path from, Path to) throws IOException {
     Path source = from.resolveSibling(from.getFileName() + FILE_SUFFIX);
@@ -114,7 +123,10 @@ public final class Database implements AutoCloseable {
     return file.path();
   }
 
-  /** Whether a program such as H2's shell has written the file since a node last did. */
+  /**
+   * Returns whether another program, such as H2's shell, had written the file between its last use
+   * by a node and this opening.
+   */
   public boolean wasChangedElsewhere() {
     return changedElsewhere;
   }
@@ -124,13 +136,19 @@ public final class Database implements AutoCloseable {
     readers.measure(metrics);
   }
 
-  /** Runs this work now, and for each call of {@link #watchNewTables}. */
+  /**
+   * Sets the transaction that attaches {@link RowChecksums} to the tables. Runs this transaction
+   * now, and again at each call of {@link #watchNewTables}.
+   */
   void watchTablesWith(DatabaseWork<Boolean> work) {
     watchTables = work;
     watchNewTables();
   }
 
-  /** Gives {@link RowChecksums} to the tables that a deferred script has created. */
+  /**
+   * Starts to maintain {@link RowChecksums} for tables that were created after the file was opened.
+   * Call this method after {@link Migrations#applyDeferred}.
+   */
   public void watchNewTables() {
     var _ = write(watchTables).join();
   }
@@ -160,10 +178,11 @@ public final class Database implements AutoCloseable {
   }
 
   /**
-   * Like {@link #read}, but on a reserved connection. This connection is reserved for the thread
-   * that applies log entries, and for loading the state when the node starts. Other readers can
-   * occupy all connections of the pool. If the thread that applies log entries had to wait for a
-   * connection of the pool, its read could time out, which would halt the node.
+   * Runs a query like {@link #read}, but on a connection outside the pool. This connection is
+   * reserved for the thread that applies Raft log entries, and for loading the state when the node
+   * starts. Other readers can occupy all connections of the pool. If the thread that applies
+   * entries had to wait for a connection of the pool, its read could time out, which would halt the
+   * node.
    */
   public <T> T readForLog(DatabaseWork<T> query) {
     return readers.readReserved(query);
@@ -202,7 +221,10 @@ public final class Database implements AutoCloseable {
         connection -> WriterConnection.store(connection).compact(TARGET_FILL_PERCENT, maxBytes));
   }
 
-  /** The number of transactions since the file was opened. A call of {@link #compact} is one. */
+  /**
+   * Returns the number of committed transactions since the file was opened. Each call of {@link
+   * #compact} counts as one transaction.
+   */
   public long commits() {
     return writer.commits();
   }

@@ -10,14 +10,16 @@ import org.jspecify.annotations.Nullable;
 import toystore.db.log.files.UninterruptibleFile;
 
 /**
- * An H2 file that H2 reads and writes. An interrupt of a reading thread does not close the file.
- * This class records each write until the next sync ({@link UnsyncedWrites}).
+ * The channel through which H2 reads and writes its database file. Unlike an ordinary file channel,
+ * it stays open if a reading thread is interrupted. It also records each write since the last sync
+ * in {@link UnsyncedWrites}, for the recovery from a crash.
  */
 final class H2Channel extends FileBaseDefault {
   /**
-   * Bound while every write to an existing part of a file must be preceded by a sync. Then a write
-   * overwrites only what the state of the last sync does not need: H2 reuses the space of a commit
-   * only after a later commit has replaced it.
+   * While this scoped value is bound, the channel syncs all earlier writes before it overwrites an
+   * existing part of the file. This protects the last synced state from being overwritten: H2
+   * reuses the space of a commit only after a later commit has replaced it, and the sync makes that
+   * later commit durable.
    */
   static final ScopedValue<Boolean> SYNC_BEFORE_OVERWRITING = ScopedValue.newInstance();
 
@@ -28,8 +30,10 @@ final class H2Channel extends FileBaseDefault {
   private final Thread writer = Thread.currentThread();
 
   /**
-   * If a read fails in the middle of a commit, H2 discards the undo log and then writes the part
-   * that it has committed. No later start could tell that from a whole commit.
+   * The exception of a failed read on the writer thread, or null. Once it is set, the channel
+   * refuses all writes. If a read fails in the middle of a commit, H2 discards the undo log, and
+   * would then write the half-finished commit to the file. No later start could distinguish that
+   * from a complete commit.
    */
   private volatile @Nullable IOException failedReadOfWriter;
 
@@ -75,7 +79,7 @@ final class H2Channel extends FileBaseDefault {
       throw new IOException("nothing is written after a failed read", failedReadOfWriter);
     }
     int length = bytes.remaining();
-    // H2FileRecovery writes the header again.
+    // Writes to the file header need no record, because H2FileRecovery rewrites the header anyway.
     if (position >= H2Header.BYTES) {
       if (SYNC_BEFORE_OVERWRITING.isBound() && !unsynced.isEmpty() && position < file.size()) {
         force(false);

@@ -9,10 +9,12 @@ import java.util.regex.Pattern;
 import toystore.db.log.files.UninterruptibleFile;
 
 /**
- * The parts of H2's file format that a recovery needs. The first two blocks are headers of the
- * file. All other data are in chunks. H2 writes a new chunk for each commit, only to free space,
- * and the chunk with the highest version is the current state of the database. A chunk begins at
- * the start of a block with text such as {@code chunk:3,block:2,len:1,...,version:3,...}.
+ * The parts of H2's file format that the recovery from a crash needs.
+ *
+ * <p>The first two blocks of the file contain the file header. All other data are in chunks. H2
+ * writes a new chunk for each commit, and always writes it into unused space of the file. The chunk
+ * with the highest version is the current state of the database. A chunk begins at the start of a
+ * block with text such as {@code chunk:3,block:2,len:1,...,version:3,...}.
  */
 final class H2Chunk {
   static final int BLOCK_BYTES = 4096;
@@ -24,16 +26,19 @@ final class H2Chunk {
   private H2Chunk() {}
 
   /**
-   * Where a chunk is.
+   * The version of a chunk and its position in the file.
    *
    * @param version the version of the chunk
-   * @param position the byte at which it begins, or {@link #UNKNOWN}
+   * @param position the byte offset at which the chunk begins, or {@link #UNKNOWN}
    */
   record Place(long version, long position) {
     static final long UNKNOWN = 0;
   }
 
-  /** The version of the chunk that begins at the position of the buffer, or -1 if none does. */
+  /**
+   * Returns the version of the chunk that begins at the buffer's position, or -1 if no chunk begins
+   * there.
+   */
   static long version(ByteBuffer bytes) {
     byte[] start = new byte[Math.min(MAX_TEXT_BYTES, bytes.remaining())];
     bytes.get(bytes.position(), start);
@@ -41,7 +46,10 @@ final class H2Chunk {
     return matcher.lookingAt() ? Long.parseLong(matcher.group(1), 16) : -1;
   }
 
-  /** Reads bytes, fewer if the file ends before. */
+  /**
+   * Reads {@code length} bytes at a position of the file. Returns fewer bytes if the file ends
+   * earlier.
+   */
   static ByteBuffer read(UninterruptibleFile file, long position, int length) throws IOException {
     ByteBuffer bytes = ByteBuffer.allocate(length);
     int count = 0;

@@ -13,17 +13,23 @@ import org.h2.mvstore.SFChunk;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the commit at which an H2 file opens. After a crash, {@link UnsyncedWrites} names it.
- * After a normal stop, the header of the file does.
+ * Chooses the commit at which an H2 file is opened. H2 stores each commit as a {@linkplain H2Chunk
+ * chunk}. A chunk includes a <i>layout</i>, which lists the earlier chunks, and it predicts the
+ * position of the next chunk.
  *
- * <p>Neither does if a release before 1.3.0 has closed the file, if the list is lost, or if the
- * file is cut short. The newest chunk then follows the header's chunk or the last chunk of the
- * file. The text of a row can look like a chunk in those places. So a candidate counts only if its
- * layout gives the place and the millisecond of another chunk.
+ * <p>Usually no search is needed. After a crash, the list of {@link UnsyncedWrites} identifies the
+ * newest complete chunk. After a normal stop, the file header points to it.
  *
- * <p>This search tells a commit from a torn one by its time, and so assumes that the clock was not
- * set back after an earlier crash. The result can be older than the lost commit. The node then logs
- * a warning, and starts only if its Raft log or another replica has the later entries.
+ * <p>This class must search if a release before 1.3.0 has closed the file, if the list is lost, or
+ * if the file is truncated. The search starts from two chunks: the chunk to which the header
+ * points, and the last chunk in the file. It then follows their successors. User text in a row can
+ * look exactly like a chunk. So the search accepts a candidate only if its layout correctly states
+ * the position and the time, to the millisecond, of another chunk in the file.
+ *
+ * <p>An earlier crash can have left torn commits in the file. The search recognizes them by their
+ * older time, so it assumes that the clock was not set back after that crash. The search can end at
+ * a commit that is older than the newest commit that the file once had. The node then logs a
+ * warning, and starts only if its Raft log or another replica has the later entries.
  */
 final class H2CommitChoice {
   private static final System.Logger LOG = System.getLogger(H2CommitChoice.class.getName());
@@ -31,7 +37,7 @@ final class H2CommitChoice {
   private final H2Layout layout;
   private final Map<String, String> header;
 
-  /** Later commits are not known to be whole. */
+  /** The highest version that the search may choose. Commits with a higher version may be torn. */
   private long maxVersion = Long.MAX_VALUE;
 
   private @Nullable SFChunk best;
@@ -43,9 +49,10 @@ final class H2CommitChoice {
   }
 
   /**
-   * Returns the chunk of the commit.
+   * Returns the chunk of the commit at which to open the file.
    *
-   * @param listed the newest whole chunk according to the list, if there is a list
+   * @param listed the newest complete chunk according to the list of {@link UnsyncedWrites}, or
+   *     null if there is no such list
    * @throws DamagedFileException if the file has no usable commit
    */
   SFChunk choose(H2Chunk.@Nullable Place listed) {
@@ -66,8 +73,9 @@ final class H2CommitChoice {
       throw new DamagedFileException(
           "the file has " + layout.size() + " bytes but contains no tables");
     }
-    // An older commit may be whole. But H2 would then overwrite all later data, of which only one
-    // bit may be damaged.
+    // If the newest commit is incomplete, report damage instead of falling back to an older commit
+    // that may be intact. After such a fallback, H2 would overwrite all later data, although
+    // perhaps only one bit of them is damaged.
     if (!liveChunks().allMatch(layout::isInPlace)
         || (named != null && best.version < Math.min(named.version, maxVersion))) {
       throw new DamagedFileException("a part of the newest commit is missing or damaged");
@@ -99,10 +107,12 @@ final class H2CommitChoice {
   private void search(@Nullable SFChunk named) {
     follow(named);
     if (named != null) {
-      // The predicted place can still hold a commit that an earlier crash has undone.
+      // Also try the positions that the chunk did not predict. The predicted position can still
+      // hold a stale commit that was discarded after an earlier crash.
       followUnpredicted(named);
     }
-    // H2 does not write the header when it appends a chunk.
+    // Also search backwards from the end of the file, because H2 does not update the header when it
+    // appends a chunk.
     long liveEnd =
         liveChunks()
             .filter(layout::isInPlace)
@@ -119,8 +129,10 @@ final class H2CommitChoice {
   }
 
   /**
-   * If a chunk is not where the previous one predicts, the header names the previous one. A new
-   * chunk always begins where another one or the header ends.
+   * Looks for the successor of {@code previous} at the positions that {@code previous} did not
+   * predict. This is necessary because the file header still points to the previous chunk when H2
+   * has written a chunk at an unpredicted position. Only a few positions are possible: a new chunk
+   * always begins directly after another chunk, or directly after the file header.
    */
   private void followUnpredicted(SFChunk previous) {
     long next = previous.version + 1;
@@ -129,9 +141,11 @@ final class H2CommitChoice {
   }
 
   /**
-   * Tries a chunk and its successors, each of which predicts the place of the next one.
+   * Follows the chain of chunks that begins with {@code first}, in which each chunk predicts the
+   * position of the next chunk. The newest valid chunk of the chain becomes {@link #best}, if it is
+   * later than the best commit so far.
    *
-   * @return whether one of them is now the best commit
+   * @return whether {@link #best} has changed
    */
   private boolean follow(@Nullable SFChunk first) {
     List<SFChunk> chain = new ArrayList<>();
@@ -157,14 +171,19 @@ final class H2CommitChoice {
   }
 
   /**
-   * A commit that an earlier crash has undone can be torn, and can have the same or a higher
-   * version than those that replaced it. But it has an older time.
+   * Returns whether {@code chunk} was written after {@code than}. Compares the times first, and
+   * uses the versions only to break a tie. A commit that was discarded after an earlier crash can
+   * be torn, and can have the same version as the commits that replaced it, or a higher version.
+   * But its time is older.
    */
   private static boolean isLater(SFChunk chunk, SFChunk than) {
     return chunk.time > than.time || (chunk.time == than.time && chunk.version > than.version);
   }
 
-  /** The chunks of a commit, or none if its layout is unreadable. */
+  /**
+   * Returns a commit's own chunk and the chunks in its layout, or an empty list if the layout is
+   * unreadable.
+   */
   private List<SFChunk> chunksOf(SFChunk commit) {
     try {
       return layout.load(commit);

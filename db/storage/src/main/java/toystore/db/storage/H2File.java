@@ -17,7 +17,8 @@ import toystore.db.log.files.DurableFiles;
  * An H2 file. The methods of this record open connections to the file.
  *
  * @param path the path without the suffix {@code .mv.db}, which H2 appends
- * @param h2Path the same path as H2 gets it, with the type of access
+ * @param h2Path the same path in the form for the JDBC URL, with a prefix that selects H2's file
+ *     system implementation
  * @param cacheKb size of H2's page cache, in KiB
  */
 record H2File(Path path, String h2Path, int cacheKb) {
@@ -28,17 +29,20 @@ record H2File(Path path, String h2Path, int cacheKb) {
   static final String PASSWORD = "";
 
   private static final String URL_PREFIX = "jdbc:h2:";
-  // With the type "file", an interrupt of a reading thread would close the file for all threads.
+  // The URL prefix that makes H2 access the file through H2Path. With H2's standard prefix "file",
+  // an interrupt of a reading thread would close the file for all threads.
   private static final String TYPE = H2Path.SCHEME + ":";
-  // By default, H2 caches only eight parsed statements. A transaction of the catalog has more than
-  // eight statements, so H2 would parse all of them again for each transaction.
+  // QUERY_CACHE_SIZE is raised because H2 caches only eight parsed statements by default. A
+  // transaction of the catalog has more than eight statements, so H2 would parse all of them again
+  // for each transaction.
   private static final String SETTINGS =
       ";WRITE_DELAY=0;MAX_COMPACT_TIME=0;DB_CLOSE_DELAY=-1;DB_CLOSE_ON_EXIT=FALSE"
           + ";QUERY_CACHE_SIZE=32";
 
   static {
-    // H2 would look up each value in a table of recent ones. Ids, hashes and numbers never repeat,
-    // and the table keeps them alive through garbage collections.
+    // Turn off H2's cache of recently used values, in which H2 would look up each value. Ids,
+    // hashes and numbers never repeat, so the cache would only keep them alive through garbage
+    // collections.
     System.setProperty("h2.objectCache", "false");
   }
 
@@ -46,7 +50,8 @@ record H2File(Path path, String h2Path, int cacheKb) {
    * Describes the file at a path without opening the file.
    *
    * @param cacheKb size of H2's page cache, in KiB
-   * @throws StorageException if H2 would use a file at another path
+   * @throws StorageException if the path contains a backslash, because H2 would then use a file at
+   *     another path
    */
   static H2File at(Path path, int cacheKb) {
     Path real = withoutLinks(path.toAbsolutePath());
@@ -58,8 +63,9 @@ record H2File(Path path, String h2Path, int cacheKb) {
   }
 
   /**
-   * H2 finds an open database by its real path. If the target of a link were deleted, a new
-   * connection would look for another database.
+   * Resolves the symbolic links in the directory part of a path. H2 identifies an open database by
+   * its real path, which it determines for each new connection. If the URL contained a link and the
+   * link's target were deleted, a new connection would look for a different database.
    */
   private static Path withoutLinks(Path path) {
     try {
@@ -87,8 +93,9 @@ record H2File(Path path, String h2Path, int cacheKb) {
     Path file = path.resolveSibling(path.getFileName() + SUFFIX);
     boolean isNew = !StoredFiles.exists(file) || Files.size(file) == 0;
     H2FileRecovery.beforeOpening(file);
-    // H2 already commits while it opens the file, before a WriterConnection can protect the state
-    // of the last sync.
+    // H2 already commits while it opens the file, and these commits must not overwrite the last
+    // synced state. The WriterConnection that normally prevents this does not exist yet, so the
+    // channel syncs before it overwrites anything.
     Connection connection =
         ScopedValue.where(H2Channel.SYNC_BEFORE_OVERWRITING, true).call(this::connect);
     try {
@@ -100,8 +107,9 @@ record H2File(Path path, String h2Path, int cacheKb) {
       migrations.apply(connection);
       connection.commit();
       if (isNew) {
-        // A power loss must not remove the file of a node that has voted. The node could not
-        // distinguish this from the loss of a file with content.
+        // Make the new file durable before the node can vote. If a power loss removed the file
+        // after a vote, the node could not distinguish that from the loss of a file that contained
+        // data.
         writer.sync();
         DurableFiles.syncDirectory(Objects.requireNonNull(file.toAbsolutePath().getParent()));
       }
@@ -119,7 +127,10 @@ record H2File(Path path, String h2Path, int cacheKb) {
     }
   }
 
-  /** Records that the file was synced and closed. */
+  /**
+   * Marks the file as cleanly closed in its header. Call this method after the file was synced and
+   * closed.
+   */
   void markAsClosed() throws IOException {
     H2FileRecovery.afterClosing(path.resolveSibling(path.getFileName() + SUFFIX));
   }
@@ -132,7 +143,7 @@ record H2File(Path path, String h2Path, int cacheKb) {
   /** Returns an exception whose message names the failed operation, the file and the cause. */
   StorageException exception(String operation, Exception cause, boolean damage) {
     String message = operation + " " + name() + ": " + firstLine(cause);
-    // An ExecutionException would only repeat the message.
+    // Unwrap an ExecutionException, because it only repeats the message of its cause.
     Throwable reason =
         cause instanceof ExecutionException ? Objects.requireNonNull(cause.getCause()) : cause;
     return damage

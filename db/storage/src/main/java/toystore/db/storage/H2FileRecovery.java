@@ -11,16 +11,20 @@ import toystore.db.log.StoredFiles;
 import toystore.db.log.files.UninterruptibleFile;
 
 /**
- * Leaves an H2 file durable, and as if H2 had closed it normally after its newest whole commit.
+ * Prepares an H2 file before H2 opens it. Afterwards the file is durable, and looks as if H2 had
+ * closed it normally after its newest complete commit. H2 stores each commit as a {@linkplain
+ * H2Chunk chunk}.
  *
- * <p>In any other file, H2 searches for its newest chunk. It then takes the text of a row for a
- * chunk if the text looks like one, and it does not notice lost blocks in the middle of a chunk.
- * This class instead takes the chunk from {@link UnsyncedWrites}, and names it in the header of the
- * file. The space of later commits is then free, and the node applies their log entries again.
+ * <p>If a file was not closed normally, H2 itself searches for the newest chunk, and this search is
+ * unsafe. It mistakes the text of a row for a chunk if the text looks like one, and it does not
+ * notice lost blocks in the middle of a chunk. So this class finds the newest complete chunk in the
+ * list of {@link UnsyncedWrites}, and points the file header to it. The space of any later commits
+ * becomes free, and the node applies their Raft log entries again.
  *
  * <p>After a failed sync, the kernel returns content that is not on the disk, and a later sync
- * would succeed without writing this content. Therefore this class writes the same bytes again for
- * each unsynced chunk that matches its checksum. It changes no byte of a live chunk.
+ * would succeed without writing this content. Therefore this class writes each unsynced chunk
+ * again, with the same bytes, if the chunk matches its checksum. It never changes a byte of a chunk
+ * that the chosen commit needs.
  */
 final class H2FileRecovery {
   private static final System.Logger LOG = System.getLogger(H2FileRecovery.class.getName());
@@ -36,9 +40,10 @@ final class H2FileRecovery {
   }
 
   /**
-   * Prepares the file. Does nothing if this process has it open already.
+   * Prepares the file for being opened by H2. Does nothing if this process has the file open
+   * already.
    *
-   * @throws IOException also if another program has the file open
+   * @throws IOException if the file cannot be read or written, or if another program has it open
    * @throws DamagedFileException if the file has no usable commit; its content is then unchanged
    */
   static void beforeOpening(Path path) throws IOException {
@@ -53,13 +58,15 @@ final class H2FileRecovery {
       }
       new H2FileRecovery(path, file).recover();
     } catch (OverlappingFileLockException _) {
-      // H2 connects to the database that is open.
+      // This process has the file open already. No recovery is needed, because H2 will connect to
+      // the open database.
     }
   }
 
   /**
-   * Names the newest commit in the header of a file that was synced and closed, and deletes the
-   * list. Other programs may then change the file or replace it by a copy.
+   * Points the header of a synced and closed file to its newest commit, and deletes the list of
+   * unsynced writes. Afterwards, other programs may safely change the file or replace it with a
+   * copy.
    */
   static void afterClosing(Path path) throws IOException {
     Path list = UnsyncedWrites.pathFor(path);
@@ -87,7 +94,8 @@ final class H2FileRecovery {
 
   private void recover() throws IOException {
     H2Layout layout = H2Layout.read(file, writeAgain(), new OverwrittenBytes(path, file));
-    // The next steps can overwrite what only an earlier commit needs.
+    // Make the chosen commit durable first, because the next steps can overwrite data that only
+    // earlier commits need.
     makeDurable(layout.newest());
     if (layout.commitCorrections()) {
       makeDurable(layout.newest());
@@ -101,9 +109,9 @@ final class H2FileRecovery {
   }
 
   /**
-   * Writes the unsynced chunks again, up to the first one that is torn.
+   * Writes the unsynced chunks again in their order, and stops before the first torn chunk.
    *
-   * @return the newest whole chunk, or null if this file has no list
+   * @return the newest complete chunk, or null if no list of unsynced writes exists for this file
    */
   private H2Chunk.@Nullable Place writeAgain() throws IOException {
     UnsyncedWrites.Content unsynced = UnsyncedWrites.read(list);
@@ -127,7 +135,7 @@ final class H2FileRecovery {
   }
 
   private boolean isIntact(UnsyncedWrites.Write write) throws IOException {
-    // A damaged length must not use up the memory.
+    // Check the bounds before reading, so that a damaged length cannot cause a huge allocation.
     return write.position() >= 0
         && write.length() >= 0
         && write.length() <= file.size() - write.position()

@@ -12,20 +12,23 @@ import org.h2.mvstore.DataUtils;
 import toystore.db.log.files.UninterruptibleFile;
 
 /**
- * The header of an H2 file, which names the chunk from which H2 begins to read. The first two
- * blocks of the file contain one copy each.
+ * The header of an H2 file. It is a list of named fields, and points to the {@linkplain H2Chunk
+ * chunk} (the stored commit) from which H2 begins to read. Each of the first two blocks of the file
+ * contains a copy of the header.
  */
 final class H2Header {
   static final int BYTES = H2Chunk.HEADER_BLOCKS * H2Chunk.BLOCK_BYTES;
 
   /**
-   * This entry says that the file was closed normally, and that the header names the last chunk.
+   * The header field that says that the file was closed normally, and that the header points to the
+   * newest chunk.
    */
   static final String CLEAN = "clean";
 
   /**
-   * The store copies the entry {@code version} into this entry whenever it writes the header. H2
-   * keeps the copy unchanged, so the two differ after H2 has written a later version.
+   * A header field that the store adds in order to detect writes by other programs. Whenever the
+   * store writes the header, it copies the field {@code version} into this field. H2 leaves this
+   * field unchanged, so the two fields differ after H2 has written a later version.
    */
   private static final String NAMED = "toystore";
 
@@ -34,7 +37,9 @@ final class H2Header {
   private H2Header() {}
 
   /**
-   * Returns both copies of a header with which H2 opens a chunk, and looks for no later one.
+   * Returns the bytes of a new header, with both copies. The new header points to the chunk at
+   * {@code position} and marks the file as closed normally. So H2 opens the file at that chunk, and
+   * does not search for a later chunk.
    *
    * @param position where the chunk begins in the file
    * @throws DamagedFileException if the file has no header, or if no chunk begins at this position
@@ -60,16 +65,18 @@ final class H2Header {
   }
 
   /**
-   * A number that distinguishes an H2 file from a file that replaced it: the time at which H2
-   * created the file.
+   * Returns the time at which H2 created the file. This time serves as an id, which distinguishes
+   * the file from another file that has replaced it at the same path.
    */
   static long fileId(UninterruptibleFile file) throws IOException {
     return DataUtils.readHexLong(read(file), "created", 0);
   }
 
   /**
-   * Whether another program has committed to the file and closed it. The store never lets H2 close
-   * a file, so only such a program marks a version as clean that the store has not named.
+   * Returns whether another program has committed to the file and then closed it. The store never
+   * lets H2 close a file normally, but writes the field {@code clean} itself, together with its own
+   * copy of the version. So a clean header in which that copy differs from {@code version} must
+   * come from another program.
    */
   static boolean showsOtherWriter(Path path) {
     try (UninterruptibleFile file = UninterruptibleFile.open(path, StandardOpenOption.READ)) {
@@ -77,12 +84,12 @@ final class H2Header {
       String named = header.get(NAMED);
       return header.containsKey(CLEAN) && named != null && !named.equals(header.get("version"));
     } catch (IOException | DamagedFileException _) {
-      // The file is new, or its opening reports the failure.
+      // Either the file is new, or the caller's attempt to open it will report the failure.
       return false;
     }
   }
 
-  /** Reads the first copy with the right checksum. */
+  /** Returns the fields of the first copy of the header that has a correct checksum. */
   static Map<String, String> read(UninterruptibleFile file) throws IOException {
     for (int block = 0; block < H2Chunk.HEADER_BLOCKS; block++) {
       ByteBuffer bytes =

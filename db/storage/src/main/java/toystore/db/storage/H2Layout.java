@@ -17,11 +17,14 @@ import org.jspecify.annotations.Nullable;
 import toystore.db.log.files.UninterruptibleFile;
 
 /**
- * H2's storage layer, opened at the commit that {@link H2CommitChoice} chooses. Each commit has a
- * layout: a list of the earlier chunks with their places. A listed chunk is live if the commit
- * needs one of its pages, and dead otherwise.
+ * Opens an H2 file with H2's low-level storage layer, at the commit that {@link H2CommitChoice}
+ * chooses, so that the recovery can inspect and correct the file.
  *
- * <p>An object has no thread and no file of its own, so it needs no closing.
+ * <p>H2 stores each commit as a {@linkplain H2Chunk chunk}. Each commit has a <i>layout</i>, which
+ * lists the earlier chunks and their positions. A listed chunk is <i>live</i> if the commit needs
+ * one of its pages, and <i>dead</i> otherwise.
+ *
+ * <p>An instance starts no thread and does not own the open file, so it need not be closed.
  */
 final class H2Layout extends SingleFileStore {
   private final UninterruptibleFile file;
@@ -34,13 +37,17 @@ final class H2Layout extends SingleFileStore {
 
   private boolean undoLogsChanged;
 
-  /** H2 takes a chunk that it cannot read for a missing one, and hides the reason. */
+  /**
+   * The exception of the last failed read, or null. It is kept here because H2 swallows the
+   * exception, and treats an unreadable chunk as missing.
+   */
   private @Nullable IOException readFailure;
 
   private H2Layout(
       UninterruptibleFile file, H2Chunk.@Nullable Place listed, OverwrittenBytes overwritten)
       throws IOException {
-    // A cache would confuse the pages of two candidates that have the same id.
+    // Turn off the page cache. Two candidates for the newest commit can have the same chunk id, and
+    // the cache would mix up their pages.
     super(Map.of("cacheSize", 0));
     this.file = file;
     this.listed = listed;
@@ -52,7 +59,8 @@ final class H2Layout extends SingleFileStore {
   /**
    * Reads the layout, and does not change the file.
    *
-   * @param listed the newest whole chunk according to {@link UnsyncedWrites}, if there is a list
+   * @param listed the newest complete chunk according to the list of {@link UnsyncedWrites}, or
+   *     null if there is no such list
    * @throws DamagedFileException if the file has no usable commit
    */
   static H2Layout read(
@@ -66,7 +74,8 @@ final class H2Layout extends SingleFileStore {
       layout.undoLogsChanged = InterruptedCommit.end(store);
     } catch (RuntimeException | AssertionError e) {
       layout.throwReadFailure();
-      // H2 does not check every number that it reads from the file.
+      // Treat every other failure as damage. H2 does not validate every number that it reads from
+      // the file, so damage can cause any exception.
       throw e instanceof DamagedFileException damage
           ? damage
           : new DamagedFileException("the file cannot be read: " + e.getMessage(), e);
@@ -85,7 +94,10 @@ final class H2Layout extends SingleFileStore {
     }
   }
 
-  /** Replaces H2's search for the newest chunk. */
+  /**
+   * Loads the commit that {@link H2CommitChoice} chooses, instead of running H2's own search for
+   * the newest chunk.
+   */
   @Override
   protected void readStoreHeader(boolean recoveryMode) {
     storeHeader.putAll(header);
@@ -110,13 +122,15 @@ final class H2Layout extends SingleFileStore {
   }
 
   /**
-   * Returns a commit's own chunk and those in its layout. H2 throws if the layout is unreadable.
+   * Makes a commit the current one, and returns its own chunk and all chunks in its layout. H2
+   * throws an unchecked exception if the layout is unreadable.
    */
   List<SFChunk> load(SFChunk commit) {
-    // Otherwise H2 could look for a chunk in the layout of the previous candidate.
+    // Clear the previously loaded commit first. Otherwise H2 could look up a chunk in the layout of
+    // that commit.
     setLastChunk(null);
     setLastChunk(commit);
-    // H2 adds each chunk that it visits to getChunks().
+    // Iterate only for the side effect: H2 adds each chunk that it visits to getChunks().
     getChunksFromLayoutMap().forEach(_ -> {});
     return List.copyOf(getChunks().values());
   }
@@ -125,20 +139,30 @@ final class H2Layout extends SingleFileStore {
     return chunk.maxLenLive > 0;
   }
 
-  /** Whether the header and the footer of a chunk are where a layout expects them. */
+  /**
+   * Returns whether the file really has the header and the footer of this chunk at the position
+   * that the layout states.
+   */
   boolean isInPlace(SFChunk chunk) {
     SFChunk found = chunkAt(chunk.block);
-    // After a crash, another chunk can have the id of a lost one.
+    // Compare the time too, because after a crash H2 can give the id of a lost chunk to a new
+    // chunk.
     return found != null && found.id == chunk.id && found.time == chunk.time;
   }
 
-  /** What looks like a chunk that begins with this block. It can be the text of a row. */
+  /**
+   * Returns the chunk that appears to begin at this block, or null. The result can be a false
+   * match, because the text of a row can look like a chunk.
+   */
   @Nullable SFChunk chunkAt(long block) {
     SFChunk start = block < H2Chunk.HEADER_BLOCKS ? null : readChunkHeaderOptionally(block);
     return start == null ? null : readChunkHeaderAndFooter(block, start.id);
   }
 
-  /** What looks like a chunk that ends directly before this block. It can be the text of a row. */
+  /**
+   * Returns the chunk that appears to end directly before this block, or null. The result can be a
+   * false match, because the text of a row can look like a chunk.
+   */
   @Nullable SFChunk chunkBefore(long block) {
     SFChunk footer = readChunkFooter(block);
     return footer == null ? null : chunkAt(footer.block);
@@ -150,9 +174,10 @@ final class H2Layout extends SingleFileStore {
   }
 
   /**
-   * Commits the end of an {@link InterruptedCommit}, and a layout without the dead chunks whose
-   * space was reused. If H2 missed one of them, it would search the file despite the header. Does
-   * not sync the file.
+   * Writes a commit with up to two corrections, and does not sync the file. The first correction is
+   * the change that {@link InterruptedCommit} has made to the undo logs. The second removes from
+   * the layout the dead chunks whose space was reused. If H2 could not find a chunk that the layout
+   * lists, it would ignore the header and run its own search for the newest chunk.
    *
    * @return whether there was anything to correct
    */
@@ -165,7 +190,10 @@ final class H2Layout extends SingleFileStore {
     return true;
   }
 
-  /** Durably names the newest commit in the header, and cuts off the free end of the file. */
+  /**
+   * Points the file header to the newest commit, truncates the unused end of the file, and syncs
+   * the file.
+   */
   void markAsClosed() throws IOException {
     writeFully(null, 0, H2Header.naming(file, newest().position()));
     long end = getChunks().values().stream().mapToLong(c -> c.block + c.len).max().orElseThrow();

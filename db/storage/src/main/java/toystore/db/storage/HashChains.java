@@ -12,14 +12,15 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * A list of hashes that finds the positions of a hash, with five bytes outside the heap for each
- * position. It is a series of hash tables of one size, so it grows without moving anything.
- * Thread-safe.
+ * An append-only list of hashes that can quickly find the positions at which a given hash occurs.
+ * It needs five bytes of off-heap memory for each position. The list consists of a series of hash
+ * tables of the same fixed size, so it grows without rehashing. Thread-safe.
  *
- * <p>The low 17 bits of a hash choose a bucket, and the next 12 are its <i>tag</i>. Each position
- * has a <i>link</i>: its tag, and the previous position of the same bucket. The first position of a
- * bucket links to itself. A bucket has its last position and a Bloom filter of its tags, so that
- * most searches follow no link.
+ * <p>The low 17 bits of a hash select a bucket, and the next 12 bits are the hash's <i>tag</i>. For
+ * each position, a table stores a <i>link</i>, which consists of the tag and the previous position
+ * in the same bucket. The first position in a bucket links to itself. For each bucket, the table
+ * stores the last position and a Bloom filter of the bucket's tags. Because of this filter, most
+ * searches need not follow any link.
  */
 final class HashChains {
   private static final int OFFSET_BITS = 20;
@@ -30,14 +31,20 @@ final class HashChains {
   private static final int TAG_BITS = Integer.SIZE - OFFSET_BITS;
   private static final int FILTER_BITS = Long.SIZE - OFFSET_BITS;
 
-  /** The bits of a hash that count. Two ids in a full table share them once in 512 searches. */
+  /**
+   * Selects the 29 bits of a hash that this class uses. In a full table, one search in 512 finds an
+   * unrelated entry with the same 29 bits.
+   */
   static final int HASH_MASK = (1 << (BUCKET_BITS + TAG_BITS)) - 1;
 
   private static final Cleaner CLEANER = Cleaner.create();
 
   private record Table(LongBuffer buckets, IntBuffer links) {}
 
-  /** The JVM would limit direct buffers and an automatic arena to the size of the heap. */
+  /**
+   * Provides the off-heap memory of the tables. It is a shared arena, because the JVM would limit
+   * direct buffers or an automatic arena to the size of the heap.
+   */
   private final Arena arena = Arena.ofShared();
 
   private final List<Table> tables = new ArrayList<>();
@@ -75,7 +82,10 @@ final class HashChains {
     return arena.allocate(bytes, Long.BYTES).asByteBuffer().order(ByteOrder.nativeOrder());
   }
 
-  /** The first positions of a hash from a position on, at most {@code limit}, ascending. */
+  /**
+   * Returns the first {@code limit} positions at or after {@code from} that contain the hash, in
+   * ascending order.
+   */
   synchronized List<Long> positions(int hash, long from, int limit) {
     List<Long> found = new ArrayList<>();
     long filter = filter(hash);

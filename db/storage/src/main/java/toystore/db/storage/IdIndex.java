@@ -13,20 +13,25 @@ import org.jspecify.annotations.Nullable;
 import toystore.db.log.Checksum;
 
 /**
- * Finds rows by a random id, in a table whose rows have the positions 0, 1, 2 and so on, and never
- * change their ids. See docs/internals/design/storage.md#indexes-and-sums.
+ * Finds the rows of a table by a random id. The rows must have the positions 0, 1, 2 and so on, and
+ * their ids must never change. See docs/internals/design/storage.md#indexes-and-sums.
  *
- * <p>Memory has a short hash of each id, which leads to the few rows that may have the id. The file
- * has the same hashes in blocks that are only appended, so that a start need not read the rows.
+ * <p>The index keeps a short hash of each id in memory. A search uses the hash to find the few rows
+ * that may have the id, and then reads these rows. The index also stores the hashes in the H2 file,
+ * in append-only blocks, so that a starting node need not read all rows.
  *
- * <p>Only the writer thread adds ids, and any thread may search.
+ * <p>Only the database's writer thread adds ids, and any thread may search.
  *
  * @param <R> the type of a row
  */
 public final class IdIndex<R> {
   /** The indexed table. */
   public interface Rows<R> {
-    /** The first rows from a position on, ascending. Fewer than the limit need not be the last. */
+    /**
+     * Returns up to {@code limit} rows at or after {@code position}, in ascending order. The result
+     * may have fewer rows even if more rows follow. Only an empty result marks the end of the
+     * table.
+     */
     List<R> from(Connection connection, long position, int limit) throws SQLException;
 
     @Nullable R at(Connection connection, long position) throws SQLException;
@@ -38,7 +43,10 @@ public final class IdIndex<R> {
 
   static final int BLOCK_IDS = 2_048;
 
-  /** A block begins with a checksum of the rest, its number, and the seed of its hashes. */
+  /**
+   * The size of a block's header. The header contains a checksum of the rest of the block, the
+   * block's number, and the seed of the hashes.
+   */
   private static final int HEADER_BYTES = Integer.BYTES + 2 * Long.BYTES;
 
   private static final int BLOCK_BYTES = HEADER_BYTES + BLOCK_IDS * Integer.BYTES;
@@ -50,10 +58,16 @@ public final class IdIndex<R> {
   private final HashChains chains = new HashChains();
   private final int[] lastBlock = new int[BLOCK_IDS];
 
-  /** Random for each file, so that no client can choose ids with the same hash. */
+  /**
+   * The seed of the hash function. It is random for each H2 file, so that no client can choose ids
+   * whose hashes collide.
+   */
   private final long seed;
 
-  /** H2 has committed the rows before this position. */
+  /**
+   * The number of indexed rows that H2 has committed. A missing row before this position shows
+   * damage.
+   */
   private volatile long committed;
 
   private IdIndex(String table, Rows<R> rows, long seed) {
@@ -63,10 +77,13 @@ public final class IdIndex<R> {
   }
 
   /**
-   * Loads the blocks, and indexes the rows after them. These are fewer than a block, unless the
-   * file is from before this index. An interrupted call keeps the blocks that it has committed.
+   * Loads the stored blocks of hashes, and indexes the rows that these blocks do not cover yet.
+   * Usually these rows do not even fill one block. But in a file from a release without this index,
+   * all rows must be indexed. If that work is interrupted, the next call continues after the blocks
+   * that were committed.
    *
-   * @param table has the columns {@code number BIGINT PRIMARY KEY, block VARBINARY}
+   * @param table the table that stores the blocks, with the columns {@code number BIGINT PRIMARY
+   *     KEY, block VARBINARY}
    * @throws DamagedFileException if a block is damaged or a row is missing
    */
   public static <R> IdIndex<R> open(Database database, String table, Rows<R> rows) {
@@ -135,8 +152,8 @@ public final class IdIndex<R> {
   }
 
   /**
-   * Indexes rows in the transaction that inserts them, and skips those that are indexed already.
-   * Call {@link #committed} after the commit.
+   * Adds rows to the index, and skips rows that are indexed already. Call this method in the
+   * transaction that inserts the rows, and call {@link #committed} after the commit.
    */
   public void add(Connection transaction, List<? extends R> added) throws SQLException {
     for (R row : added) {
@@ -162,19 +179,26 @@ public final class IdIndex<R> {
     Sql.update(transaction, "INSERT INTO " + table + " VALUES (?, ?)", number, block.array());
   }
 
-  /** Notes that H2 has committed all added rows. From now on, a missing one counts as damage. */
+  /**
+   * Records that H2 has committed all added rows. If a later search cannot read one of these rows,
+   * it reports the file as damaged.
+   */
   public void committed() {
     committed = size();
   }
 
   /**
-   * Whether {@link #find} could find a row. Needs no query, and is false for nearly all new ids.
+   * Returns false if no indexed row has this id, and true if a row may have it. Runs no query, and
+   * returns false for nearly all new ids.
    */
   public boolean mayContain(UUID id) {
     return !chains.positions(hash(id), 0, 1).isEmpty();
   }
 
-  /** The first committed rows with an id from a position on, at most {@code limit}, ascending. */
+  /**
+   * Returns the first {@code limit} committed rows that have this id and are at or after the
+   * position {@code from}, in ascending order.
+   */
   public List<R> find(Connection connection, UUID id, long from, int limit) throws SQLException {
     long certain = committed;
     int hash = hash(id);
@@ -202,7 +226,10 @@ public final class IdIndex<R> {
     return found;
   }
 
-  /** Whether a search for the id of a row finds this row first. Rarely needs a query. */
+  /**
+   * Returns whether this row is the first result of a search for its id. This check rarely needs a
+   * query.
+   */
   public boolean leadsTo(Connection connection, R row) throws SQLException {
     UUID id = rows.idOf(row);
     List<Long> wanted = List.of(rows.positionOf(row));
@@ -210,13 +237,16 @@ public final class IdIndex<R> {
         || find(connection, id, 0, 1).stream().map(rows::positionOf).toList().equals(wanted);
   }
 
-  /** The stored blocks depend on this function, so it must never change. */
+  /**
+   * Returns the hash of an id. This function must never change, because the stored blocks contain
+   * its results.
+   */
   int hash(UUID id) {
     long mixed = mix(mix(id.getMostSignificantBits() ^ seed) + id.getLeastSignificantBits());
     return (int) mixed & HashChains.HASH_MASK;
   }
 
-  /** The finalizer of SplitMix64. */
+  /** Scrambles the bits of a value with the finalizer of SplitMix64. */
   static long mix(long value) {
     long bits = (value ^ (value >>> 30)) * 0xbf58476d1ce4e5b9L;
     bits = (bits ^ (bits >>> 27)) * 0x94d049bb133111ebL;
@@ -227,7 +257,11 @@ public final class IdIndex<R> {
     return Checksum.of(block.slice(Integer.BYTES, BLOCK_BYTES - Integer.BYTES));
   }
 
-  /** In this form the database records the damage, so the next start rebuilds the file. */
+  /**
+   * Returns an exception that reports a damaged index. It wraps the {@link DamagedFileException} in
+   * an {@link SQLException}, because {@link Database} detects the damage in that form and reports
+   * it as fatal. The next start then rebuilds the file.
+   */
   private static SQLException damaged(String table, String what) {
     return new SQLException(
         new DamagedFileException("the index " + table + " " + what + ": the file is damaged"));

@@ -10,33 +10,48 @@ import org.h2.mvstore.tx.TransactionStore;
 import org.h2.value.VersionedValue;
 
 /**
- * Ends a commit that a crash has interrupted.
+ * Rolls back an H2 transaction whose commit was interrupted by a crash.
  *
- * <p>H2 writes a chunk whenever it has 9 to 19 MB of unsaved pages, also in the middle of a
- * transaction. The transaction's <i>undo log</i> has the old rows until the commit is complete. The
- * commit first appends a mark to this log, and then makes the new rows visible page by page. After
- * a crash, H2 rolls back a transaction without the mark. It leaves one with the mark as it is: some
- * of its rows are visible, and a change of any other one never ends.
+ * <p>H2 writes to its file whenever it has 9 to 19 MB of unsaved pages, even in the middle of a
+ * transaction. The transaction's <i>undo log</i> keeps the old rows until the commit is complete. A
+ * commit first appends a commit mark to the undo log, and then makes the new rows visible page by
+ * page.
  *
- * <p>This class removes the mark, so that H2 rolls the transaction back. The Raft log still has its
- * entries. Finishing the commit would be wrong if release 2.0.0 has opened the file since the
- * crash, because its catalog has then deleted the visible rows that are later than the position.
+ * <p>After a crash, H2 rolls back a transaction that has no commit mark. But H2 neither finishes
+ * nor rolls back a transaction that has the mark. Some of its rows are then visible, and any
+ * attempt to change one of its invisible rows hangs for ever.
+ *
+ * <p>This class removes the mark, so that H2 rolls the transaction back. Nothing is lost, because
+ * the Raft log still has the entries that the transaction wrote.
+ *
+ * <p>Finishing the commit instead would be wrong if release 2.0.0 has opened the file since the
+ * crash. The catalog of that release deletes the visible rows that are newer than the Raft log
+ * position stored in the file, so the finished commit would lack these rows.
  */
 public final class InterruptedCommit {
   private static final String UNDO_LOG = TransactionStore.UNDO_LOG_NAME_PREFIX + ".";
 
-  /** The name of an empty map, which a file has from a rollback until {@link #forget}. */
+  /**
+   * The name of an empty H2 map that serves as a flag. This class creates the map when it rolls
+   * back a commit, and {@link #forget} removes it.
+   */
   private static final String UNDONE = "toystore.undone";
 
-  /** An invisible row has the id of its transaction above this many bits of its operation id. */
+  /**
+   * The number of bits by which H2's operation id is shifted right to get a transaction id. Each
+   * row that is not yet visible has an operation id, which identifies the transaction that changed
+   * the row.
+   */
   private static final int LOG_ID_BITS = 40;
 
   private InterruptedCommit() {}
 
   /**
-   * Changes the undo logs in memory, before H2 opens the file as a database.
+   * Removes the commit mark of each interrupted commit, or clears its undo log if all its rows are
+   * already visible. Makes these changes only in memory. Call this method before H2 opens the file
+   * as a database.
    *
-   * @return whether the caller must commit the store
+   * @return whether anything has changed, in which case the caller must commit {@code store}
    */
   static boolean end(MVStore store) {
     if (store.getMapNames().stream().noneMatch(n -> n.startsWith(UNDO_LOG) && store.hasData(n))) {
@@ -50,7 +65,8 @@ public final class InterruptedCommit {
           undoLog.remove(undoLog.lastKey());
           store.openMap(UNDONE);
         } else {
-          // The commit is whole, so release 2.0.0 may have built on it.
+          // All rows of the commit are visible. Keep the commit, because release 2.0.0 may have
+          // opened the file since the crash and written changes that depend on it.
           undoLog.clear();
         }
         changed = true;
@@ -59,7 +75,11 @@ public final class InterruptedCommit {
     return changed;
   }
 
-  /** No later transaction can have changed such a row. */
+  /**
+   * Returns whether the transaction has changed a row that its commit has not yet made visible.
+   * Such a row still carries the transaction's id, because no later transaction can have changed
+   * it.
+   */
   private static boolean hasInvisibleRow(MVStore store, Transaction transaction) {
     for (Iterator<TransactionStore.Change> all = transaction.getChanges(0); all.hasNext(); ) {
       TransactionStore.Change change = all.next();
@@ -73,8 +93,12 @@ public final class InterruptedCommit {
   }
 
   /**
-   * Whether an opening has rolled back an interrupted commit. Release 2.0.0 may have seen some of
-   * its rows before, so the table {@code verified} can count rows that the file does not have.
+   * Returns whether this class has rolled back an interrupted commit in the file since the last
+   * call of {@link #forget}.
+   *
+   * <p>If so, the order replica's table {@code verified}, which records how many orders were
+   * checked, may be wrong. Release 2.0.0 may have checked some rows of the commit before the
+   * rollback removed them.
    */
   public static boolean wasUndone(Connection connection) throws SQLException {
     return WriterConnection.store(connection).hasMap(UNDONE);

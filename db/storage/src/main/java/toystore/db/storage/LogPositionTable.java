@@ -6,7 +6,7 @@ import toystore.db.log.LogPosition;
 
 /**
  * Reads and writes the table {@code log_position} of an H2 file. This table records the position of
- * the last log entry whose changes the file contains.
+ * the last Raft log entry whose changes the file contains.
  */
 public final class LogPositionTable {
   private static final int APPLIED_ID = 0;
@@ -14,14 +14,15 @@ public final class LogPositionTable {
 
   private LogPositionTable() {}
 
-  /** The position of the last log entry whose changes the file contains. */
+  /** Returns the position of the last Raft log entry whose changes the file contains. */
   public static LogPosition readApplied(Connection connection) throws SQLException {
     return read(connection, APPLIED_ID);
   }
 
   /**
-   * The log position of the last state that this node has fetched from another replica. The file
-   * can contain changes of entries that the log of the node lacks, but only up to this position.
+   * Returns the Raft log position of the last state that this node has fetched from another
+   * replica. Up to this position, the file may legitimately contain changes whose entries are
+   * missing from the node's own Raft log.
    */
   public static LogPosition readInstalled(Connection connection) throws SQLException {
     return read(connection, INSTALLED_ID);

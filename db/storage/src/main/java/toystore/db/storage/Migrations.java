@@ -13,17 +13,18 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The SQL scripts that create and migrate the schema of a node's H2 file. The file records the
- * number of each script that has run, and the highest one is its schema version. A file whose
- * version is higher than the number of scripts is rejected. A released script must never be
- * changed.
+ * The SQL scripts that create and migrate the schema of a node's H2 file. The scripts are numbered
+ * from 1. The file records the number of each script that has run, and the highest recorded number
+ * is the file's schema version. A file whose version is higher than the number of scripts is
+ * rejected. A released script must never be changed.
  *
  * @param owner a class in the package that contains the scripts as resources
  * @param scripts the resource names of the scripts, in the order of their versions
  * @param deferred the scripts that run only when a node first needs their tables ({@link
- *     #applyDeferred}), and not when a file is opened. Until then, such a script does not keep an
- *     older program from opening the file. Later scripts run without it, so they must not use its
- *     tables
+ *     #applyDeferred}), and not when a file is opened. As long as a deferred script has not run, it
+ *     does not raise the schema version, so it does not prevent an older release from opening the
+ *     file. Later scripts must not use the tables of a deferred script, because they can run before
+ *     it
  */
 public record Migrations(Class<?> owner, List<String> scripts, Set<String> deferred) {
   private static final Pattern CREATED_TABLE = Pattern.compile("CREATE TABLE IF NOT EXISTS (\\w+)");
@@ -36,16 +37,16 @@ public record Migrations(Class<?> owner, List<String> scripts, Set<String> defer
     }
   }
 
-  /** Migrations whose scripts all run when a file is opened. */
+  /** Creates migrations without deferred scripts, so that all scripts run when a file is opened. */
   public Migrations(Class<?> owner, List<String> scripts) {
     this(owner, scripts, Set.of());
   }
 
   /**
-   * Runs a deferred script, unless it has run. A script commits, so this call must be the only work
-   * of its transaction. Call {@link Database#watchNewTables} afterwards.
+   * Runs a deferred script, unless it has already run. Running a script commits the transaction, so
+   * the transaction must contain no other work. Call {@link Database#watchNewTables} afterwards.
    *
-   * @return whether the script ran now
+   * @return whether this call ran the script
    */
   public boolean applyDeferred(Connection connection, String script) throws SQLException {
     if (isApplied(connection, script)) {
@@ -61,10 +62,11 @@ public record Migrations(Class<?> owner, List<String> scripts, Set<String> defer
   }
 
   /**
-   * Requires the tables of all scripts that have run. H2 opens a file in which damage has removed a
-   * table, and a statement then fails as if the program had misspelled its name.
+   * Checks that the file still has every table that the applied scripts have created. H2 opens a
+   * file without an error even if damage has removed a table. Without this check, a later statement
+   * would fail as if the program had misspelled the table's name.
    *
-   * @throws DamagedFileException if one is missing
+   * @throws DamagedFileException if a table is missing
    */
   public void requireTables(Database database) {
     List<String> missing = database.readForLog(this::missingTables);
@@ -96,7 +98,7 @@ public record Migrations(Class<?> owner, List<String> scripts, Set<String> defer
   }
 
   /**
-   * Runs the scripts that the file lacks, except for the deferred ones.
+   * Runs the scripts that have not yet run on the file, except for the deferred scripts.
    *
    * @return the number of scripts that ran
    */
@@ -120,7 +122,8 @@ public record Migrations(Class<?> owner, List<String> scripts, Set<String> defer
     for (int version = 1; version <= scripts.size(); version++) {
       String script = scripts.get(version - 1);
       if (!applied.contains(version) && !deferred.contains(script)) {
-        // A script can change any row, so RowChecksums must begin anew.
+        // A script can change any row without updating its checksum. So drop all checksums, and
+        // RowChecksums will compute them again.
         Sql.update(connection, "DROP TABLE IF EXISTS row_checksums");
         run(connection, version, script);
         ran++;

@@ -11,9 +11,12 @@ import org.h2.mvstore.db.MVSecondaryIndex;
 import org.h2.table.Table;
 
 /**
- * Drops an index of H2 within a bounded heap. H2 keeps an object for each page that one commit
- * frees, so a large index is first shortened in steps. An interruption leaves an incomplete index.
- * Therefore the file's schema version must already keep out every program that uses it.
+ * Drops H2 indexes with a bounded amount of heap. H2 keeps an object in memory for each page that a
+ * commit frees, so dropping a large index at once could exhaust the heap. This class therefore
+ * first removes most of the index's entries, in several commits.
+ *
+ * <p>If this work is interrupted, the file contains an incomplete index. So the file's schema
+ * version must already be so high that no release that uses the index can open the file.
  */
 public final class ObsoleteIndex {
   private static final long MAX_DROPPED_KEYS = 2_000_000;
@@ -22,10 +25,10 @@ public final class ObsoleteIndex {
   private ObsoleteIndex() {}
 
   /**
-   * Drops the indexes of a table, except for the one that contains its rows. Does nothing if the
-   * table does not exist. Nobody else may use the table meanwhile.
+   * Drops all secondary indexes of a table. Only the index in which H2 stores the rows themselves
+   * remains. Does nothing if the table does not exist. Nobody else may use the table meanwhile.
    *
-   * @param table the name in upper case
+   * @param table the name of the table, in upper case
    */
   public static void dropAll(Database database, String table) {
     dropAll(database, table, MAX_DROPPED_KEYS);
@@ -38,7 +41,9 @@ public final class ObsoleteIndex {
     }
   }
 
-  /** Returns false if nothing was left to do. */
+  /**
+   * Shortens or drops one secondary index of the table. Returns false if no such index was left.
+   */
   static boolean step(Connection transaction, String name, long maxDroppedKeys)
       throws SQLException {
     SessionLocal session = (SessionLocal) transaction.unwrap(JdbcConnection.class).getSession();
@@ -65,7 +70,11 @@ public final class ObsoleteIndex {
     return false;
   }
 
-  /** Leaves some keys, because H2 builds an empty index again when it opens the file. */
+  /**
+   * Removes up to {@link #KEYS_PER_STEP} entries from an index, but keeps at least {@code left}
+   * entries. The index must not become empty, because H2 rebuilds an empty index when it opens the
+   * file.
+   */
   private static <K> void shorten(MVMap<K, ?> keys, long left) {
     for (int i = 0; i < KEYS_PER_STEP && keys.sizeAsLong() > left; i++) {
       keys.remove(keys.firstKey());

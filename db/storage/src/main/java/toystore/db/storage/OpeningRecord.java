@@ -10,25 +10,32 @@ import toystore.db.log.StoredFiles;
 import toystore.db.log.files.BoundedInput;
 
 /**
- * Finds out whether a process ended because an H2 file is damaged. If H2 reads a damaged length, it
- * allocates as many bytes as this length says, and the JVM ends without an exception. The JVM also
- * ends if its heap is too small for an intact file. To distinguish the two, the JVM writes a heap
- * dump if it runs out of memory while it opens the file. If the heap was far from full, a single
- * allocation was too large, which happens only with a damaged file.
+ * Finds out whether the previous process ran out of memory because an H2 file is damaged.
+ *
+ * <p>If H2 reads a damaged length field, it tries to allocate that many bytes. The node's JVM then
+ * exits at once, without an exception that the node could catch. But the JVM exits in the same way
+ * if its heap is merely too small for an intact file.
+ *
+ * <p>To distinguish the two cases, this class makes the JVM write a heap dump if it runs out of
+ * memory while it opens the file. The next process checks the size of the dump. If the heap was far
+ * from full, a single allocation was too large, which happens only with a damaged file.
  */
 public final class OpeningRecord {
-  /** The last part of a complete heap dump: its type, a time and a length, which both are 0. */
+  /**
+   * The type byte of the record that ends a complete heap dump. The record's other two fields, a
+   * time and a length, are both 0.
+   */
   private static final long DUMP_END = 0x2c;
 
   private static final int DUMP_END_BYTES = 9;
 
-  /** Contains the size of the heap of the process that opens the file, in bytes. */
+  /** A file that contains the maximum heap size of the process that opens the H2 file, in bytes. */
   private final Path record;
 
   private final Path heapDump;
 
   /**
-   * Creates an object for an H2 file.
+   * Creates the record for an H2 file. Does not access the disk.
    *
    * @param file the path of the H2 file without H2's suffix
    */
@@ -61,12 +68,12 @@ public final class OpeningRecord {
     }
   }
 
-  /** Whether there is little space left in a heap with this content. */
+  /** Returns whether more than two thirds of the heap are in use. */
   static boolean isAlmostFull(long usedBytes, long heapBytes) {
     return usedBytes > heapBytes / 3 * 2;
   }
 
-  /** Records that this process begins to open the file. */
+  /** Records that this process begins to open the file, and turns on the heap dump. */
   public void begin() throws IOException {
     Files.deleteIfExists(heapDump);
     Files.writeString(record, Long.toString(Runtime.getRuntime().maxMemory()));
@@ -74,13 +81,16 @@ public final class OpeningRecord {
     setOption("HeapDumpOnOutOfMemoryError", "true");
   }
 
-  /** Records that the opening has succeeded, or has failed with a known reason. */
+  /**
+   * Turns off the heap dump and deletes the record. Call this method when the opening has
+   * succeeded, or has failed with a known reason.
+   */
   public void end() throws IOException {
     setOption("HeapDumpOnOutOfMemoryError", "false");
     delete();
   }
 
-  /** Deletes what the last process has recorded. */
+  /** Deletes the record and the heap dump, if they exist. */
   public void delete() throws IOException {
     Files.deleteIfExists(heapDump);
     Files.deleteIfExists(record);

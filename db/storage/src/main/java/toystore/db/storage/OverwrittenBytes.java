@@ -14,9 +14,10 @@ import toystore.db.log.files.DurableFiles;
 import toystore.db.log.files.UninterruptibleFile;
 
 /**
- * Copies of the bytes that recoveries have overwritten or cut off in an H2 file. The file {@code
- * NAME.overwritten-N-at-P} is copy number N, and its bytes began at position P. The newest 16
- * copies stay.
+ * Saves a copy of the bytes that a crash recovery is about to overwrite or truncate in an H2 file.
+ * Each copy is a file {@code NAME.overwritten-N-at-P} beside the H2 file. N is the sequence number
+ * of the copy, and P is the position at which its bytes began in the H2 file. Only the newest 16
+ * copies are kept.
  */
 final class OverwrittenBytes {
   static final int KEPT = 16;
@@ -32,7 +33,10 @@ final class OverwrittenBytes {
     this.file = file;
   }
 
-  /** Durably copies the bytes between two positions, as far as the file has them. */
+  /**
+   * Saves the bytes in the range {@code [from, to)} as a new copy, and syncs it. Ignores any part
+   * of the range that lies beyond the end of the H2 file.
+   */
   void keep(long from, long to) throws IOException {
     long end = Math.min(to, file.size());
     if (from >= end) {
@@ -48,7 +52,8 @@ final class OverwrittenBytes {
       }
       copy.force(true);
     } catch (IOException e) {
-      // Otherwise each attempt on a full disk would take the space that was freed for it.
+      // Delete the incomplete copy. Otherwise, on a full disk, each failed attempt would use up the
+      // space that was freed to let the recovery succeed.
       Files.deleteIfExists(path);
       throw e;
     }

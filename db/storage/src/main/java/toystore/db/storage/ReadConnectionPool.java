@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The connections that read an H2 file. There is a pool for all readers, and one connection that is
- * reserved for the thread that applies log entries. Each connection is opened when it is first
+ * reserved for the thread that applies Raft log entries. Each connection is opened when it is first
  * used, so that the start of a node does not wait for connections. Thread-safe.
  */
 final class ReadConnectionPool {
@@ -22,8 +22,8 @@ final class ReadConnectionPool {
   private final FirstFailure failure;
 
   /**
-   * A thread that uses a connection of the pool holds the read lock. {@link #close} takes the write
-   * lock.
+   * Lets {@link #close} wait for running queries. A thread holds the read lock while it uses a
+   * connection of the pool, and {@code close} takes the write lock.
    */
   private final ReentrantReadWriteLock poolUse = new ReentrantReadWriteLock();
 
@@ -128,8 +128,8 @@ final class ReadConnectionPool {
       Connection connection = reserved;
       reserved = null;
       try {
-        // If a connection were never closed, H2 would report that connection in a trace file when a
-        // database is next opened at this path.
+        // Close the connection explicitly. Otherwise H2 would report it as unclosed in a trace file
+        // when a database is next opened at this path.
         if (connection != null) {
           connection.close();
         }

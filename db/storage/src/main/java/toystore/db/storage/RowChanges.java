@@ -23,12 +23,16 @@ import org.jspecify.annotations.Nullable;
 import toystore.db.log.Checksum;
 
 /**
- * Keeps the {@link RowChecksums} of one table up to date. H2 takes this object for a constraint,
- * and so shows it each row that a statement inserts, changes or deletes. A trigger would not get
- * the row's key, and other programs could not open the file without its class.
+ * Keeps the {@link RowChecksums} of one table up to date. This object is registered with H2 as a
+ * constraint of the table, so H2 calls it for each row that a statement inserts, updates or
+ * deletes. A trigger would not work instead: it does not receive H2's row key, and other programs
+ * could not open the file without the trigger's class.
  *
- * <p>Only the writer thread uses an object. {@code TRUNCATE} bypasses it, and H2 cannot drop its
- * table or add a column to it. So only schema scripts, which run earlier, may do these things.
+ * <p>Only the writer thread may use an instance.
+ *
+ * <p>{@code TRUNCATE} bypasses the constraint. While the constraint is registered, H2 also cannot
+ * drop the table or add a column to it. So only schema scripts may do these three things, because
+ * they run before the constraint is registered.
  */
 final class RowChanges extends ConstraintCheck {
   private static final String UPDATE =
@@ -41,7 +45,10 @@ final class RowChanges extends ConstraintCheck {
       WHEN NOT MATCHED THEN INSERT VALUES (d.name, d.block, d.bits)\
       """;
 
-  /** The bits that the current transaction flips in the checksum of each block. */
+  /**
+   * The pending changes of the current transaction. Maps the number of each changed block of rows
+   * to the value that must be XORed into the block's stored checksum.
+   */
   private final Map<Long, Long> flipped = new HashMap<>();
 
   RowChanges(Table table) {
@@ -51,7 +58,8 @@ final class RowChanges extends ConstraintCheck {
 
   @Override
   public boolean isBefore() {
-    // A new row has its key only after the insert.
+    // H2 must call checkRow after the change, because a new row gets its row key only during the
+    // insert.
     return false;
   }
 
@@ -66,10 +74,12 @@ final class RowChanges extends ConstraintCheck {
   }
 
   /**
-   * Adds a row to the checksum of its block, or takes it out again. A checksum of 0 is not stored.
+   * XORs the hash of a row into the checksum of the row's block. The same call therefore both adds
+   * a row and removes it again. A checksum that becomes 0 is removed from the map.
    */
   static void flip(Map<Long, Long> checksums, long key, Value[] row) {
-    // Stored checksums depend on this computation, so only a schema script may change it.
+    // The stored checksums depend on this computation. Change it only together with a new schema
+    // script, which makes each node compute all checksums again.
     long hash = IdIndex.mix(key + 1);
     for (Value value : row) {
       hash = IdIndex.mix(hash + bits(value) + 1);
@@ -87,7 +97,10 @@ final class RowChanges extends ConstraintCheck {
     };
   }
 
-  /** Writes what the transaction has changed so far. */
+  /**
+   * Applies the pending checksum changes of the current transaction to the table {@code
+   * row_checksums}.
+   */
   void write(Connection transaction) throws SQLException {
     write(transaction, flipped);
     flipped.clear();

@@ -21,20 +21,25 @@ import org.h2.value.Value;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds each row that is not as the node wrote it; see
- * docs/internals/design/storage.md#checksums-of-rows. The table {@code row_checksums} has a
- * checksum for each block of 512 keys of every other table, and commits together with the rows.
+ * Detects rows of an H2 file that differ from what the node wrote; see
+ * docs/internals/design/storage.md#checksums-of-rows.
  *
- * <p>A write never computes a checksum from the stored rows. It only takes the old row out and puts
- * the new one in, so damage stays visible after the node has overwritten or deleted the damaged
- * row.
+ * <p>The rows of each table are divided into <i>blocks</i> of 512 consecutive row keys (H2's {@code
+ * _ROWID_}). The table {@code row_checksums} has one checksum for each block. A transaction updates
+ * the checksums together with the rows.
+ *
+ * <p>A write never recomputes a checksum from the stored rows. It only XORs the hashes of the old
+ * row and of the new row into the checksum. So damage remains detectable even after the node has
+ * overwritten or deleted the damaged row.
  */
 public final class RowChecksums {
   private static final System.Logger LOG = System.getLogger(RowChecksums.class.getName());
 
-  /** A block of a table, by H2's own keys of its rows. */
+  /** Identifies one block of a table. The number of a block is the row key divided by 512. */
   public record Place(String table, long block) {
-    /** Comes before all blocks of all tables. */
+    /**
+     * The starting point for a check of all tables, which sorts before every block of every table.
+     */
     public static final Place FIRST = new Place("", FIRST_BLOCK);
   }
 
@@ -44,13 +49,22 @@ public final class RowChecksums {
   private static final long FIRST_BLOCK = Long.MIN_VALUE >> BLOCK_BITS;
   private static final long LAST_BLOCK = Long.MAX_VALUE >> BLOCK_BITS;
 
-  /** A row with this block says that the table has checksums, even if it is empty. */
+  /**
+   * The block number of a table's marker row in {@code row_checksums}. The marker row shows that
+   * checksums are maintained for the table, even if the table is empty.
+   */
   private static final long KNOWN = Long.MIN_VALUE;
 
-  /** Bounds the duration of a start. */
+  /**
+   * How many of the newest blocks of each table a starting node checks. The limit keeps the start
+   * short.
+   */
   private static final int BLOCKS_AT_START = 16;
 
-  /** With this comment, a schema script exempts a table whose rows have another check. */
+  /**
+   * The SQL comment that a schema script sets on a table to exempt it from checksums, because its
+   * rows are checked in another way.
+   */
   private static final String EXEMPT = "has its own check";
 
   private static final Set<String> OWN_TABLES = Set.of("ROW_CHECKSUMS", "SCHEMA_VERSION");
@@ -63,8 +77,9 @@ public final class RowChecksums {
   }
 
   /**
-   * Keeps the checksums up to date from now on, so call it before any other use of the file. A
-   * table that has no checksums yet gets them from its present rows.
+   * Starts to maintain the checksums of a database. Call this method before any other use of the
+   * file, because earlier writes would not update the checksums. If a table has no checksums yet,
+   * they are computed from its current rows.
    */
   public static RowChecksums open(Database database) {
     RowChecksums checksums = new RowChecksums(database);
@@ -105,8 +120,8 @@ public final class RowChecksums {
   }
 
   /**
-   * Whether a table differs from its checksums, in a file that nothing writes. A table without
-   * checksums does not differ.
+   * Returns whether the rows of a table differ from their checksums. Returns false for a table
+   * without checksums. Nothing may write the file during this call.
    */
   public static boolean differs(Connection connection, String table) throws SQLException {
     return TableCopies.names(connection, "SHOW TABLES").contains("ROW_CHECKSUMS")
@@ -131,7 +146,10 @@ public final class RowChecksums {
     }
   }
 
-  /** Where this many newest blocks of a table begin. */
+  /**
+   * Returns the block at which a check must begin in order to cover the newest {@code blocks}
+   * blocks of a table.
+   */
   public Place newest(String table, int blocks) {
     String sql =
         "SELECT block FROM row_checksums WHERE table_name = ?"
@@ -141,7 +159,10 @@ public final class RowChecksums {
     return new Place(table, first);
   }
 
-  /** A random block, so that a node which restarts often still checks all of them. */
+  /**
+   * Returns a random block at which the background check can begin. With a random beginning, a node
+   * that restarts often still checks all blocks eventually.
+   */
   public Place anywhere() {
     String sql = "SELECT table_name, block FROM row_checksums ORDER BY RAND() LIMIT 1";
     Sql.Reader<Place> place =
@@ -150,9 +171,10 @@ public final class RowChecksums {
   }
 
   /**
-   * Checks at most this many blocks of one table.
+   * Compares up to {@code blocks} blocks of one table with their checksums, beginning at {@code
+   * from}.
    *
-   * @return where to continue, or null after the last table
+   * @return the block at which the next call should continue, or null after the last table
    * @throws DamagedFileException if a row is missing, was added or was changed
    */
   public @Nullable Place check(Place from, int blocks) {
@@ -167,8 +189,8 @@ public final class RowChecksums {
     DatabaseWork<OptionalLong> comparison = connection -> compare(connection, table, first, blocks);
     OptionalLong equalUpTo = database.readSnapshot(comparison);
     if (equalUpTo.isEmpty()) {
-      // A false alarm would halt a healthy node. So the writer thread repeats the comparison,
-      // because no commit can run at the same time there.
+      // Repeat the comparison before reporting damage, because a false alarm would halt a healthy
+      // node. The repetition runs on the writer thread, where no commit can run at the same time.
       equalUpTo = database.write(comparison).join();
     }
     String name = table.toLowerCase(Locale.ROOT);
@@ -185,7 +207,10 @@ public final class RowChecksums {
     return next == null ? null : new Place(next, FIRST_BLOCK);
   }
 
-  /** Returns the last block that it has compared, or nothing if a block differs. */
+  /**
+   * Compares up to {@code blocks} blocks with their checksums, beginning at the block {@code
+   * first}. Returns the number of the last compared block, or an empty result if a block differs.
+   */
   private static OptionalLong compare(Connection connection, String table, long first, int blocks)
       throws SQLException {
     NavigableMap<Long, Long> stored = stored(connection, table, first, blocks);

@@ -11,10 +11,16 @@ import org.h2.store.fs.FilePathWrapper;
 public final class SemicolonPath extends FilePathWrapper {
   private static final String SCHEME = "semicolon";
 
-  /** This control character cannot be typed and is not special for H2. */
+  /**
+   * The character that replaces each semicolon in the URL. It is a control character that cannot be
+   * typed and has no special meaning for H2.
+   */
   private static final char PLACEHOLDER = '\u001f';
 
-  /** Returns the part of a JDBC URL that names a file: the type of access and the path. */
+  /**
+   * Encodes a path for use in a JDBC URL. The argument already begins with the prefix that selects
+   * H2's file system implementation. It is returned unchanged if it contains no semicolon.
+   */
   static String inUrl(String typeAndPath) {
     if (typeAndPath.indexOf(';') < 0) {
       return typeAndPath;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs single statements. The SQL has a question mark for each parameter. */
 public final class Sql {
-  /** Reads a result, or one row of it. */
+  /** Converts a whole result set, or its current row, to a value. */
   @FunctionalInterface
   public interface Reader<T> {
     T read(ResultSet rows) throws SQLException;
@@ -20,7 +20,7 @@ public final class Sql {
 
   private Sql() {}
 
-  /** Returns the number of changed rows. */
+  /** Runs a statement, and returns the number of changed rows. */
   public static int update(Connection transaction, String sql, @Nullable Object... parameters)
       throws SQLException {
     try (PreparedStatement statement = transaction.prepareStatement(sql)) {
@@ -29,7 +29,10 @@ public final class Sql {
     }
   }
 
-  /** Runs a statement with one parameter for each of the values, in one batch. */
+  /**
+   * Runs a statement once for each value, in one batch. The statement must have exactly one
+   * parameter.
+   */
   public static void updateEach(Connection transaction, String sql, Iterable<?> values)
       throws SQLException {
     try (PreparedStatement statement = transaction.prepareStatement(sql)) {
@@ -41,7 +44,10 @@ public final class Sql {
     }
   }
 
-  /** Calls the reader once, with a result that stands before its first row. */
+  /**
+   * Runs a query, and calls the reader once with the whole result set. The cursor is before the
+   * first row.
+   */
   public static <T> T query(
       Connection connection, String sql, Reader<T> result, Object... parameters)
       throws SQLException {
@@ -54,13 +60,15 @@ public final class Sql {
   }
 
   /**
-   * Like {@link #query}, but H2 reads only the rows that the reader takes, if the order of the
-   * query is that of an index. Otherwise H2 first puts the whole result into memory.
+   * Runs a query like {@link #query}, but H2 fetches each row only when the reader asks for it.
+   * This works only if an index provides the rows in the order of the query. Otherwise H2 still
+   * loads the whole result into memory first.
    */
   public static <T> T queryLazily(
       Connection connection, String sql, Reader<T> result, Object... parameters)
       throws SQLException {
-    // The statement SET would make every connection parse its statements again.
+    // Set the option directly on H2's session. The equivalent SQL statement SET would make every
+    // connection parse its cached statements again.
     var session = (SessionLocal) connection.unwrap(JdbcConnection.class).getSession();
     session.setLazyQueryExecution(true);
     try {
@@ -70,7 +78,7 @@ public final class Sql {
     }
   }
 
-  /** Calls the reader for each row. */
+  /** Runs a query, calls the reader for each row, and returns the reader's results. */
   public static <T> List<T> list(
       Connection connection, String sql, Reader<T> row, Object... parameters) throws SQLException {
     Reader<List<T>> all =

@@ -8,15 +8,19 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Repairs what a crash during {@code ALTER TABLE} leaves. To add a column to table T, H2 fills a
- * table such as {@code T_COPY_3_0}, drops T, and renames the copy. It commits between these steps.
+ * Repairs the tables after a crash during {@code ALTER TABLE}. To add a column to table T, H2 fills
+ * a copy with a name such as {@code T_COPY_3_0}, drops T, and renames the copy to T. H2 commits
+ * between these steps, so a crash can leave the copy behind.
  */
 final class TableCopies {
   private static final String SUFFIX = "_COPY_\\d+_\\d+$";
 
   private TableCopies() {}
 
-  /** Drops a copy whose original exists. Otherwise the copy is complete, and takes its place. */
+  /**
+   * Drops each leftover copy whose original table still exists. If the original was already
+   * dropped, the copy is complete, and this method gives it the original's name.
+   */
   static void repair(Connection connection) throws SQLException {
     List<String> tables = names(connection, "SHOW TABLES");
     Map<String, List<String>> byOriginal =
@@ -29,13 +33,18 @@ final class TableCopies {
           Sql.update(connection, "DROP TABLE " + copy);
         }
       } else if (copies.size() == 1) {
-        // Older versions could leave several copies, of which nobody knows the complete one.
+        // Rename the copy only if there is exactly one. Older releases could leave several copies,
+        // and it is then unknown which copy is complete.
         rename(connection, copies.getFirst(), original);
       }
     }
   }
 
-  /** Renames the table last, so that the next start continues after a further crash. */
+  /**
+   * Gives a copy, its indexes and its constraints their original names. Renames the table last, so
+   * that the next start finds the copy and continues the repair if another crash interrupts this
+   * method.
+   */
   private static void rename(Connection connection, String copy, String original)
       throws SQLException {
     String prefix = copy + "_";

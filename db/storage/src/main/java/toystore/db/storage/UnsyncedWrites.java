@@ -18,16 +18,24 @@ import toystore.db.log.files.UninterruptibleFile;
 
 /**
  * The file {@code NAME.unsynced}, which lists all writes to an H2 file since its last sync, with
- * their checksums. After a crash, {@link H2FileRecovery} needs this list.
+ * their checksums. After a crash, {@link H2FileRecovery} uses this list to find out which writes
+ * are intact.
  *
- * <p>The file begins with a header, which is synced after each sync of the H2 file. The header
- * contains a new generation each time, and only records of this generation count. Records are not
- * synced. If a power loss destroys a record, this write and all later ones count as lost.
+ * <p>The list consists of a header and one record for each write. After each sync of the H2 file,
+ * this class empties the list by writing and syncing a header with a new <i>generation</i> number.
+ * The checksum of each record depends on the generation, so records of earlier generations become
+ * invalid.
+ *
+ * <p>Records are not synced. If a power loss destroys a record, the recovery treats that write and
+ * all later writes as lost.
  */
 final class UnsyncedWrites implements Closeable {
   private static final byte[] MAGIC = "ToyWrts2".getBytes(US_ASCII);
 
-  /** The magic bytes of the first format, which does not contain the position of a chunk. */
+  /**
+   * The magic bytes of the older file format, whose header lacks the position of the newest synced
+   * chunk.
+   */
   private static final byte[] FIRST_MAGIC = "ToyWrts1".getBytes(US_ASCII);
 
   private static final int HEADER_BYTES = MAGIC.length + 4 * Long.BYTES + Integer.BYTES;
@@ -43,14 +51,18 @@ final class UnsyncedWrites implements Closeable {
   }
 
   /**
-   * The content of the file.
+   * The content of the list.
    *
-   * @param fileId the {@linkplain H2Header#fileId id} of the H2 file, or 0 if it was never synced
-   * @param synced the newest chunk at the last sync
-   * @param writes all writes since then, in order
+   * @param fileId the {@linkplain H2Header#fileId id} of the H2 file, or 0 if the H2 file was never
+   *     synced
+   * @param synced the newest chunk of the H2 file at its last sync
+   * @param writes all writes since that sync, in order
    */
   record Content(long generation, long fileId, H2Chunk.Place synced, List<Write> writes) {
-    /** Whether this list describes the file with this id, which may have replaced another one. */
+    /**
+     * Returns whether this list belongs to the H2 file with the given id. It may instead belong to
+     * an earlier H2 file that has since been replaced.
+     */
     boolean belongsTo(long id) {
       return fileId == id || (fileId <= 0 && !writes.isEmpty());
     }
@@ -67,13 +79,13 @@ final class UnsyncedWrites implements Closeable {
     this.newest = newest;
   }
 
-  /** The list for an H2 file with this path. */
+  /** Returns the path of the list that belongs to an H2 file. */
   static Path pathFor(Path h2File) {
     String name = String.valueOf(h2File.getFileName());
     return h2File.resolveSibling(name.replace(H2File.SUFFIX, "") + ".unsynced");
   }
 
-  /** Durably replaces the list of a file by an empty list. */
+  /** Creates an empty list at this path, replacing any existing list, and makes it durable. */
   static void reset(Path path, long fileId, H2Chunk.Place synced) throws IOException {
     DurableFiles.replace(path, header(0, fileId, synced).array());
   }
@@ -86,8 +98,8 @@ final class UnsyncedWrites implements Closeable {
   }
 
   /**
-   * Reads a list in this format or in the first one. Returns null if there is no list, or if it has
-   * another format.
+   * Reads a list in the current or the older format. Returns null if there is no list, if its
+   * header is damaged, or if its format is unknown.
    */
   static @Nullable Content read(Path path) throws IOException {
     if (!StoredFiles.exists(path)) {
@@ -117,7 +129,10 @@ final class UnsyncedWrites implements Closeable {
         && bytes.slice(0, magic.length).equals(ByteBuffer.wrap(magic));
   }
 
-  /** Whether these bytes exist, and end with their checksum for this generation. */
+  /**
+   * Returns whether the buffer contains the whole range, and the last four bytes of the range are
+   * the correct checksum for this generation.
+   */
   private static boolean isWhole(ByteBuffer bytes, int start, int length, long generation) {
     int checked = length - Integer.BYTES;
     return start + length <= bytes.limit()
@@ -132,7 +147,7 @@ final class UnsyncedWrites implements Closeable {
     return checksum(bytes) ^ Long.hashCode(generation);
   }
 
-  /** Opens an empty list, to which writes can be added. */
+  /** Opens an existing list, which must be empty, so that writes can be added to it. */
   static UnsyncedWrites openEmpty(Path path) throws IOException {
     Content content = read(path);
     if (content == null || !content.writes().isEmpty()) {
@@ -162,7 +177,7 @@ final class UnsyncedWrites implements Closeable {
     return end == HEADER_BYTES;
   }
 
-  /** Empties the list, because the H2 file was synced. */
+  /** Empties the list. Call this method after each sync of the H2 file. */
   void synced(long fileId) throws IOException {
     if (!isEmpty()) {
       generation++;

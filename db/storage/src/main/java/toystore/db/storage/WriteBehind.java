@@ -17,7 +17,8 @@ import toystore.db.log.LogPosition;
 /**
  * Writes applied changes to H2 after the Raft log has made them durable. One transaction writes all
  * pending changes and the position of the last applied log entry. Therefore the file contains the
- * changes of all entries up to this position, and a restart applies only later entries.
+ * changes of all entries up to this position, and a restart applies only later entries. Such a
+ * transaction is called a <i>flush</i>.
  *
  * <p>The queue of pending changes is bounded. {@link #append} blocks while the queue is full, which
  * slows down the thread that applies log entries. Thread-safe.
@@ -30,19 +31,22 @@ public final class WriteBehind<C> {
   public interface Sink<C> {
     void write(Connection transaction, List<C> changes) throws SQLException;
 
-    /** For how many ordinary changes this one counts in the limits of a {@link FlushPolicy}. */
+    /**
+     * Returns how much this change counts towards the limits of a {@link FlushPolicy}. An ordinary
+     * change counts as 1.
+     */
     default int weight(C change) {
       return 1;
     }
   }
 
   /**
-   * When the writer thread writes pending changes at the latest. After the first transaction, it
-   * begins each one up to 30 % earlier, at random.
+   * The limits that determine when the writer thread flushes the pending changes. For each flush
+   * after the first, the interval and the batch size are reduced by a random amount of up to 30 %.
    *
    * @param interval the longest time that a change waits before it is written
-   * @param batchSize the number of pending changes at which the writer thread no longer waits for
-   *     the interval
+   * @param batchSize the number of pending changes at which the writer thread flushes without
+   *     waiting for the interval
    * @param maxPending the number of pending changes at which {@link #append} blocks
    */
   public record FlushPolicy(Duration interval, int batchSize, int maxPending) {}
@@ -64,20 +68,24 @@ public final class WriteBehind<C> {
   private boolean immediateFlushQueued;
   private @Nullable Throwable failure;
 
-  /** How many flushes have begun. Only the writer thread changes this number, with the lock. */
+  /**
+   * The number of flushes that have begun. Only the writer thread changes this number, and it holds
+   * the lock while it does so.
+   */
   private long flushes;
 
   /**
-   * The share of the policy's interval and batch size after which the next transaction begins. It
-   * is random, because replicas apply the same entries at the same time. If all of them also wrote
-   * and collected their garbage at the same time, no majority would be free to accept new entries.
+   * The fraction of the policy's interval and batch size after which the next flush begins. It is
+   * random so that the replicas flush at different times, although they apply the same entries at
+   * the same time. If all replicas were busy with writing and garbage collection at once, no
+   * majority would be free to accept new entries.
    */
   private double share = 1;
 
   private volatile LogPosition persisted;
 
   /**
-   * Starts at the log position that the file contains.
+   * Creates an instance that continues from the Raft log position stored in the file.
    *
    * @param onPersisted called on the writer thread after each commit, with the log position that
    *     the file now contains
@@ -148,8 +156,9 @@ public final class WriteBehind<C> {
   }
 
   /**
-   * Ends an interval, unless a flush has already taken the changes of this interval. Otherwise each
-   * full batch would leave a second timer behind, and transactions would become ever smaller.
+   * Runs when the timer of an interval expires. Flushes only if no other flush has begun since the
+   * timer was set. Without this condition, the timer of each batch that filled up early would cause
+   * an extra flush, and the transactions would become ever smaller.
    */
   private void flushUnlessDone(long flushesBefore) {
     if (flushes == flushesBefore) {
@@ -260,7 +269,9 @@ public final class WriteBehind<C> {
     return persisted;
   }
 
-  /** The number of pending changes. */
+  /**
+   * Returns the number of pending changes, each counted with its {@linkplain Sink#weight weight}.
+   */
   public int pending() {
     lock.lock();
     try {

@@ -9,19 +9,19 @@ import org.h2.jdbc.JdbcConnection;
 import org.h2.mvstore.MVStore;
 
 /**
- * The connection that writes an H2 file. Until the next sync, H2 overwrites nothing that belongs to
- * the state of the last sync, because a power loss may leave only that state.
+ * The connection that writes an H2 file. It prevents H2 from overwriting any data of the last
+ * synced state before the next sync, because a power loss may leave only that state.
  *
- * <p>Without this class, H2 would overwrite a part of this state 45 s after a later commit has
- * replaced it. H2 never overwrites a version of the store that somebody uses. Therefore this class
- * uses the version of the last sync.
+ * <p>By default, H2 may reuse the space of data 45 s after a later commit has replaced them, even
+ * if that commit is not synced. But H2 never overwrites a version of its {@link MVStore} that is
+ * registered as in use. So this class keeps the version of the last sync registered.
  *
  * <p>Only the writer thread may use an object of this class.
  */
 final class WriterConnection {
   /**
-   * The longest time between two syncs while transactions are running. H2 cannot free the space of
-   * replaced data before the next sync.
+   * The longest time between two syncs while transactions are running. Regular syncs are needed
+   * because H2 cannot free the space of replaced data before the next sync.
    */
   private static final long SYNC_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -30,7 +30,10 @@ final class WriterConnection {
   private MVStore.TxCounter syncedVersion;
   private long lastSyncNanos;
 
-  /** Creates a connection that protects no state until its first {@link #sync}. */
+  /**
+   * Wraps a JDBC connection. The protection of the last synced state begins with the first call of
+   * {@link #sync}.
+   */
   WriterConnection(Connection connection) throws SQLException {
     this.connection = connection;
     this.store = store(connection);
@@ -45,7 +48,8 @@ final class WriterConnection {
   /** Makes all commits durable. */
   void sync() throws SQLException {
     store.commit();
-    // The sync covers at least this version. So the usage must begin before the sync.
+    // Register the version before the sync, so that the registered version is certainly durable
+    // after the sync.
     MVStore.TxCounter newest = store.registerVersionUsage();
     try (Statement statement = connection.createStatement()) {
       statement.execute("CHECKPOINT SYNC");
@@ -62,7 +66,7 @@ final class WriterConnection {
     }
   }
 
-  /** H2's storage layer of an open file. */
+  /** Returns H2's low-level storage layer for the file to which the connection belongs. */
   static MVStore store(Connection connection) throws SQLException {
     SessionLocal session = (SessionLocal) connection.unwrap(JdbcConnection.class).getSession();
     return session.getDatabase().getStore().getMvStore();

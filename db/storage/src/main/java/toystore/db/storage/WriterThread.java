@@ -33,7 +33,10 @@ final class WriterThread {
    */
   private boolean closed;
 
-  /** Only the writer thread uses this field. */
+  /**
+   * The checksum trackers of all watched tables, whose pending changes are written before each
+   * commit. Only the writer thread uses this field.
+   */
   private final List<RowChanges> watched = new ArrayList<>();
 
   private final AtomicLong commits = new AtomicLong();
@@ -83,13 +86,15 @@ final class WriterThread {
     return done;
   }
 
-  /** Runs a task on this thread after a delay. The task must use {@link #run} for each write. */
+  /**
+   * Runs a task on the writer thread after a delay. The task must use {@link #run} for each write.
+   */
   void schedule(long delay, TimeUnit unit, Runnable task) {
     executor.schedule(task, delay, unit);
   }
 
   /**
-   * Runs one transaction. May be called on this thread only. After {@link #close}, every
+   * Runs one transaction. Only the writer thread may call this method. After {@link #close}, every
    * transaction fails, but this failure is not fatal, because the Raft log still contains the
    * changes.
    */
@@ -128,7 +133,10 @@ final class WriterThread {
     done.complete(result);
   }
 
-  /** Lets each transaction write the checksums of this table. Call it on this thread only. */
+  /**
+   * Makes every transaction write the changed row checksums of this table before it commits. Only
+   * the writer thread may call this method.
+   */
   void watch(RowChanges table) {
     watched.add(table);
   }
