@@ -5,15 +5,21 @@ import java.util.concurrent.ThreadLocalRandom;
 import toystore.client.ToyStore;
 import toystore.junit.ToyctlGuard.Answer;
 
-/** A running store without products, on free ports, whose nodes a test can kill. */
+/**
+ * A running store for tests. It uses free ports and starts without products. A test can kill its
+ * nodes.
+ */
 final class TemporaryStore implements AutoCloseable {
   private static final Map<String, String> SETTINGS =
       Map.of(
-          // Without the second compiler, the nodes start sooner and leave the cores to the tests.
+          // Turn off the optimizing JIT compiler (C2), so that the nodes start sooner and leave
+          // more CPU time to the tests.
           "TOYSTORE_JVM_COMMON", "-XX:TieredStopAtLevel=1",
-          // A rehearsal would keep the cores busy before each sale that a test opens.
+          // Turn off rehearsals, in which the store warms up with simulated purchases before a sale
+          // opens. They would keep the cores busy before each sale that a test opens.
           "TOYSTORE_CATALOG_REHEARSE_BEFORE", "0s",
-          // Otherwise a replica that returns could take over just before the test kills the leader.
+          // Keep a restarted replica from taking leadership back. Otherwise the leader could change
+          // between the time when a test looks up the leader and the time when it kills that node.
           "TOYSTORE_RAFT_CAUGHT_UP_FOR", "1d");
 
   /** The exit code of toyctl if a port is in use. */
@@ -26,13 +32,17 @@ final class TemporaryStore implements AutoCloseable {
   private ToyStore client;
   private boolean hasKilledNodes;
 
-  /** Returns when the store accepts purchases. */
+  /**
+   * Starts a store, and returns when it accepts purchases. Retries with other ports if a port is in
+   * use.
+   */
   static TemporaryStore start() {
     for (int attempt = 1; ; attempt++) {
-      // A directory remembers its ports, so each attempt has a new one.
+      // A data directory records the ports of its first start, so each attempt uses a new
+      // directory.
       ToyctlGuard toyctl = ToyctlGuard.unpack(SETTINGS);
       try {
-        // Operating systems take higher ports for outgoing connections.
+        // Stay below the ephemeral ports that operating systems use for outgoing connections.
         int base = ThreadLocalRandom.current().nextInt(24_000, 32_000);
         Answer up = toyctl.run("--port-base " + base + " up --empty");
         if (up.exitCode() != IN_USE || attempt == PORT_ATTEMPTS) {
@@ -56,7 +66,10 @@ final class TemporaryStore implements AutoCloseable {
     return url;
   }
 
-  /** A test that closes its client does not break the tests that follow. */
+  /**
+   * Returns the client of the store. If a test has closed it, creates a new client, so that later
+   * tests still work.
+   */
   synchronized ToyStore client() {
     if (client.isClosed()) {
       client = ToyStore.connect(url);
@@ -76,7 +89,7 @@ final class TemporaryStore implements AutoCloseable {
     toyctl.run("stop --kill " + node).requireSuccess();
   }
 
-  /** Returns when all nodes are ready and have caught up. */
+  /** Restarts the killed nodes, and returns when all nodes are ready and have caught up. */
   synchronized void startKilledNodes() {
     if (hasKilledNodes) {
       toyctl.run("start").requireSuccess();

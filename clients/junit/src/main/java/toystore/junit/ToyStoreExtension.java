@@ -32,7 +32,10 @@ import toystore.client.ToyStore;
  */
 public final class ToyStoreExtension
     implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
-  /** The JVM holds this one, because a framework keeps the shop running beyond a run of JUnit. */
+  /**
+   * The shared store. It runs until the JVM exits, and not only until JUnit has finished a run. The
+   * reason is that a test framework can keep the application under test running beyond that run.
+   */
   private static final ToyStoreExtension SHARED = new ToyStoreExtension();
 
   static {
@@ -41,40 +44,44 @@ public final class ToyStoreExtension
 
   private @Nullable TemporaryStore store;
 
-  /** The class or the test at whose end the store stops. The shared store has none. */
+  /**
+   * The test class or test method after which the store is stopped. It is always null for the
+   * shared store.
+   */
   private @Nullable ExtensionContext owner;
 
   private ToyStoreExtension() {}
 
   /**
-   * Returns the store that all test classes of this JVM share. It keeps what earlier tests have
-   * left, so each test gives its products names of their own.
+   * Returns the store that all test classes of this JVM share. The data of earlier tests remain in
+   * it, so each test should use its own product names.
    */
   public static ToyStoreExtension shared() {
     return SHARED;
   }
 
   /**
-   * Returns a new store. In a static field it serves the tests of one class, and in an instance
-   * field one test.
+   * Returns a new store. If you register it in a static field, it serves all tests of one class. If
+   * you register it in an instance field, each test gets its own store.
    */
   public static ToyStoreExtension fresh() {
     return new ToyStoreExtension();
   }
 
-  /** The address of the front end, such as {@code http://127.0.0.1:24103}. */
+  /** Returns the URL of the front end, such as {@code http://127.0.0.1:24103}. */
   public String url() {
     return running().url();
   }
 
-  /** A client of the store that may do everything. The test need not close it. */
+  /** Returns a client of the store that has all permissions. The test need not close it. */
   public ToyStore client() {
     return running().client();
   }
 
   /**
-   * Kills the leader of the order replicas with SIGKILL. The other two elect a new one within about
-   * a second, and clients see no error. The method first starts the nodes that are already killed.
+   * Kills the leader of the order replicas with SIGKILL. The other two replicas elect a new leader
+   * within about a second, and clients see no error. Before it kills the leader, this method
+   * restarts any nodes that were killed earlier.
    *
    * @return the name of the killed replica, such as {@code order-3}
    */

@@ -14,9 +14,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Runs the commands of the packed distribution on a store in a temporary directory. A child
- * process, {@code guard.bash}, runs them one after the other. It stops the store and deletes the
- * directory when this object is closed or this JVM ends, also by {@code kill -9}.
+ * Runs toyctl commands for a store in a temporary directory, into which it unpacks the store's
+ * distribution. A child process, the <em>guard</em> ({@code guard.bash}), runs the commands one
+ * after the other. The guard stops the store and deletes the directory when this object is closed
+ * or this JVM ends, even if the JVM is killed with {@code kill -9}.
  */
 final class ToyctlGuard implements AutoCloseable {
   private static final String ARCHIVE = "toystore-distribution.tar.gz";
@@ -30,7 +31,10 @@ final class ToyctlGuard implements AutoCloseable {
       }
     }
 
-    /** A field of the output. The exit code does not matter, because a warning changes it. */
+    /**
+     * Returns a string field of the JSON output, and throws if the field is missing. Ignores the
+     * exit code, because a mere warning also changes it.
+     */
     String text(String field) {
       JsonNode value = JsonMapper.shared().readTree(output).path(field);
       if (!value.isString()) {
@@ -54,7 +58,8 @@ final class ToyctlGuard implements AutoCloseable {
   }
 
   /**
-   * Unpacks the distribution, and starts no node yet.
+   * Unpacks the distribution into a new temporary directory, and starts the guard. Starts no node
+   * yet.
    *
    * @param settings the store's settings as environment variables
    */
@@ -67,7 +72,8 @@ final class ToyctlGuard implements AutoCloseable {
       ProcessBuilder builder =
           new ProcessBuilder("bash", "-pc", text, "toystore-junit", directory.toString())
               .redirectError(ProcessBuilder.Redirect.DISCARD);
-      // The shop's own variables, such as TOYSTORE_URL, would count as settings of the store.
+      // Remove the variables of the application under test, such as TOYSTORE_URL. The store would
+      // read every variable with this prefix as one of its settings.
       builder.environment().keySet().removeIf(name -> name.startsWith("TOYSTORE_"));
       builder.environment().putAll(settings);
       builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
@@ -94,9 +100,10 @@ final class ToyctlGuard implements AutoCloseable {
   }
 
   /**
-   * Runs a command, which has its own time limit.
+   * Runs a toyctl command and waits for its result. This method needs no timeout, because each
+   * command has its own time limit.
    *
-   * @param arguments words that are separated by spaces
+   * @param arguments the arguments of toyctl, separated by spaces
    */
   Answer run(String arguments) {
     try {
@@ -120,7 +127,7 @@ final class ToyctlGuard implements AutoCloseable {
         Files.readString(directory.resolve("err")));
   }
 
-  /** Waits until the store has stopped and its directory is gone. */
+  /** Stops the store, and waits until it has stopped and its directory is deleted. */
   @Override
   public void close() {
     try {
@@ -131,7 +138,7 @@ final class ToyctlGuard implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException("the test store in " + directory + " has not stopped", e);
     } catch (InterruptedException _) {
-      // The guard goes on by itself.
+      // The guard process finishes stopping the store even if nobody waits for it.
       Thread.currentThread().interrupt();
     }
   }

@@ -37,7 +37,8 @@ public record RecoveryFiles(Path data) {
     INSPECT,
     /**
      * Checks that the replica could continue as the only member of a group. If a backup is given,
-     * checks instead that the replica needs no data from that backup. Moves no file.
+     * also checks that the replica's H2 file is intact and contains all rows of that backup. Moves
+     * no file.
      */
     CHECK,
 

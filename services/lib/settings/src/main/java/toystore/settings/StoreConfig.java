@@ -13,16 +13,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings of the store. {@code config/toystore.yaml} explains each setting.
  *
- * <p>The values come from five sources: the shipped file, the {@link RecordedSettings} of a store
- * that was started before, the file given with {@code --config}, environment variables such as
- * {@code TOYSTORE_CACHE_SIZE}, and system properties such as {@code toystore.cache.size}. A value
- * from a later source overrides the value from an earlier source.
+ * <p>The values come from five sources: the shipped file of defaults, the {@link RecordedSettings}
+ * of a store that was started before, the file given with {@code --config}, environment variables
+ * such as {@code TOYSTORE_CACHE_SIZE}, and system properties such as {@code toystore.cache.size}. A
+ * value from a later source overrides the value from an earlier source.
  *
  * @param frontends the requested number of front ends; if the settings list more front ends, {@code
  *     topology} contains all of them
- * @param currency the code of ISO 4217 of all amounts, or an empty text
- * @param zone the name of the seller's IANA time zone, or an empty text
- * @param warnings a sentence for each given setting that has lost its effect
+ * @param currency the ISO 4217 code of the currency of all amounts, or an empty string
+ * @param zone the name of the seller's IANA time zone, or an empty string
+ * @param warnings one warning for each obsolete setting that the user has set
  */
 public record StoreConfig(
     String cluster,
@@ -72,19 +72,20 @@ public record StoreConfig(
     }
   }
 
-  /** The time zone of the store, which is UTC without the setting. */
+  /** Returns the time zone of the store, or UTC if no zone is set. */
   public ZoneId zoneId() {
     return ZoneId.of(zone.isEmpty() ? "UTC" : zone);
   }
 
-  /** Whether the setting {@code zone} takes this name. */
+  /** Returns whether the name is a valid value of the setting {@code zone}. */
   public static boolean isZone(String name) {
     return ZoneId.getAvailableZoneIds().contains(name) && !name.startsWith("SystemV/");
   }
 
   /**
-   * The smallest amount of a currency that the store can name, in cents: 100 for the yen, and 1 for
-   * the euro.
+   * Returns the smallest unit of a currency in the store's cents, which are hundredths of the main
+   * unit. The result is 100 for a currency without fractions, such as the yen, and otherwise 1, as
+   * for the euro.
    *
    * @param currency a value of the setting {@code currency}
    */
@@ -108,12 +109,12 @@ public record StoreConfig(
     return topology.nodes();
   }
 
-  /** The nodes with the given role, sorted from the highest id to the lowest. */
+  /** Returns the nodes with the given role, sorted from the highest id to the lowest. */
   public List<Topology.Node> nodes(Role role) {
     return topology.nodes(role);
   }
 
-  /** The nodes that have a log, which are all except the front ends. */
+  /** Returns the nodes that have a Raft log, which are all nodes except the front ends. */
   public List<Topology.Node> replicas() {
     return nodes().stream().filter(node -> node.role() != Role.FRONTEND).toList();
   }
@@ -147,7 +148,7 @@ public record StoreConfig(
     return security.encrypted() ? "https://" : "http://";
   }
 
-  /** The URLs of all nodes with this role. */
+  /** Returns the URLs of all nodes with this role. */
   public List<String> urls(Role role) {
     return nodes(role).stream().map(this::url).toList();
   }
@@ -167,9 +168,10 @@ public record StoreConfig(
   }
 
   /**
-   * Returns the same settings after further changes of the nodes.
+   * Returns the same settings with the given additions and removals of nodes applied.
    *
-   * @throws ConfigException if the resulting nodes are invalid, for example two with the same name
+   * @throws ConfigException if the resulting nodes are invalid, for example if two have the same
+   *     name
    */
   public StoreConfig withChanges(NodeChanges further) {
     NodeChanges all = topology.changes().and(further);
@@ -193,7 +195,7 @@ public record StoreConfig(
     return with(completed(changed, frontends), frontends, changed);
   }
 
-  /** Returns the same settings with another engine of the replicated logs. */
+  /** Returns the same settings with another Raft engine. */
   public StoreConfig withEngine(ReplicationSettings.Engine engine) {
     return with(topology, frontends, zone, security, catalog, new ReplicationSettings(engine));
   }
@@ -208,17 +210,22 @@ public record StoreConfig(
     return withCertificates("");
   }
 
-  /** Returns the same settings with the certificates of this directory, and no proxy. */
+  /**
+   * Returns the same settings with this directory of certificates, and without Unix sockets for a
+   * reverse proxy.
+   */
   public StoreConfig withCertificates(String directory) {
     return with(
         topology, frontends, zone, security.withCertificates(directory), catalog, replication);
   }
 
   /**
-   * The settings of a throwaway store that has a front end and the replicas of its host. It tells
-   * nobody of its requests, and needs no libraries of another engine.
+   * Returns the settings of the throwaway store for a rehearsal, which warms up the JVMs with
+   * simulated purchases before a sale opens. That store consists of the given front end and the
+   * replicas on the same host. It exports no traces. It always uses the built-in Raft engine, so it
+   * needs no libraries of Apache Ratis.
    *
-   * @throws ConfigException if that host lacks a catalog or an order replica
+   * @throws ConfigException if the front end's host lacks a catalog replica or an order replica
    */
   public StoreConfig forRehearsal(String frontEnd, int portBase) {
     Topology.Node director = node(frontEnd);
@@ -321,17 +328,18 @@ public record StoreConfig(
   }
 
   /**
-   * One setting.
+   * One setting with its value and the source of that value.
    *
-   * @param key the path of the setting, such as "cache.size"
-   * @param value a text, or a list for the key "nodes"
+   * @param key the name of the setting, such as "cache.size"
+   * @param value a string, or a list for a setting such as "nodes"
    * @param source where the value comes from, such as "default" or the name of a file
    */
   public record Setting(String key, @Nullable Object value, String source) {}
 
   /**
-   * Lists all settings of this process, with the arguments of {@link RememberedSettings#load}. The
-   * settings need not be valid together.
+   * Lists all settings of this process with their values and sources. The parameters are the same
+   * as for {@link RememberedSettings#load}. The values are not validated, so this also works for
+   * invalid settings.
    */
   public static List<Setting> explain(
       Path data, @Nullable Path file, @Nullable RecordedSettings recorded) {
@@ -341,8 +349,9 @@ public record StoreConfig(
   }
 
   /**
-   * The settings on which all nodes should agree, by key. Equal values have equal text. Left out
-   * are the members, which change while nodes run, and what may differ between hosts.
+   * Returns the settings that should be equal on all nodes, by the name of the setting. Values are
+   * normalized, so that equal values have the same text. The result leaves out the list of nodes,
+   * which can change while nodes run, and the settings that may differ between hosts.
    */
   public Map<String, String> sharedValues() {
     Map<String, String> values = RecordBinder.values(this);

@@ -17,14 +17,18 @@ import org.jspecify.annotations.Nullable;
  * @param portBase the HTTP port of a node is this number plus the port offset of the node
  * @param nodes the nodes that the settings list, and the nodes that the settings {@code frontends}
  *     and {@code catalog.replicas} add
- * @param changes the changes that {@code nodes} already contains
+ * @param changes the nodes that were added or removed since the store's first start. These changes
+ *     are already applied to {@code nodes}
  */
 public record Topology(int portBase, List<Node> nodes, NodeChanges changes) {
-  /** Why no store may newly get the shape of {@link #hasCatalogOnOneOfSeveralHosts}. */
+  /**
+   * The error message for a command that would create a topology for which {@link
+   * #hasCatalogOnOneOfSeveralHosts} is true. A store that already has such a topology may keep it.
+   */
   public static final String NEEDS_CATALOGS =
       "a store on several hosts needs catalog replicas on several hosts, because it would sell from old stock if their only host missed a restore";
 
-  /** Ways to write the address of this computer. */
+  /** The host names and addresses that all refer to this computer. */
   private static final Set<String> THIS_HOST =
       Set.of("localhost", "127.0.0.1", "::1", "0.0.0.0", "::");
 
@@ -41,7 +45,7 @@ public record Topology(int portBase, List<Node> nodes, NodeChanges changes) {
   private static final int MAX_FRONTENDS = 16;
 
   /**
-   * A node, which is one process of the store.
+   * A node of the store: a front end or a replica.
    *
    * @param host an IPv4 address, an IPv6 address without brackets, or a host name
    */
@@ -56,7 +60,7 @@ public record Topology(int portBase, List<Node> nodes, NodeChanges changes) {
       host = HostName.check(host, name);
     }
 
-    /** The host and a port, as in a URL (RFC 3986 section 3.2). */
+    /** Returns {@code host:port} as it is written in a URL (RFC 3986 section 3.2). */
     public String address(int port) {
       return (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":" + port;
     }
@@ -105,7 +109,9 @@ public record Topology(int portBase, List<Node> nodes, NodeChanges changes) {
     require(
         frontends >= 1 && frontends <= MAX_FRONTENDS,
         "frontends must be from 1 to " + MAX_FRONTENDS);
-    // The setting counts the catalog replicas of the first start, so a removal adds no other one.
+    // The setting catalog.replicas is the number of catalog replicas at the first start. So count
+    // the replicas that were removed since then too. Otherwise each removed replica would be
+    // replaced by a new one.
     List<Node> first =
         addMissing(changes.withFirstNodes(listed), Role.CATALOG, catalogReplicas, changes);
     return addMissing(changes.applyTo(first), Role.FRONTEND, frontends, changes);
@@ -129,15 +135,18 @@ public record Topology(int portBase, List<Node> nodes, NodeChanges changes) {
     return nodes;
   }
 
-  /** A node that the settings do not list, with the usual name and port offset of such a node. */
+  /**
+   * Creates a node that the settings do not list, with the default name and port offset for its
+   * role and id.
+   */
   public static Node newNode(Role role, int id, String host) {
     return new Node(
         word(role) + "-" + id, role, id, host, ADDED_OFFSETS.getOrDefault(role, 0) + id);
   }
 
   /**
-   * A replica that {@code toyctl member add} can add to the store, or null if such a replica cannot
-   * have this name.
+   * Returns the replica that {@code toyctl member add} would add under this name, or null if the
+   * name is not of the form {@code order-N} or {@code catalog-N}.
    */
   public @Nullable Node newReplica(String name) {
     if (!name.matches("(order|catalog)-[1-9][0-9]?")) {
@@ -150,7 +159,7 @@ public record Topology(int portBase, List<Node> nodes, NodeChanges changes) {
         nodes(role).getFirst().host());
   }
 
-  /** An id above those of all present and removed nodes with this role. */
+  /** Returns an id that is higher than the ids of all current and removed nodes with this role. */
   private int nextId(Role role) {
     return 1
         + Stream.concat(nodes.stream(), changes.removed().stream())
@@ -164,7 +173,9 @@ public record Topology(int portBase, List<Node> nodes, NodeChanges changes) {
     return hostsOf(Set.of(Role.values())) == 1;
   }
 
-  /** Whether one host has all catalog replicas, and another one has an order replica. */
+  /**
+   * Returns whether all catalog replicas are on one host while an order replica is on another host.
+   */
   public boolean hasCatalogOnOneOfSeveralHosts() {
     return hostsOf(Set.of(Role.CATALOG)) == 1 && hostsOf(Set.of(Role.CATALOG, Role.ORDER)) > 1;
   }
@@ -177,14 +188,15 @@ public record Topology(int portBase, List<Node> nodes, NodeChanges changes) {
         .count();
   }
 
-  /** The usual name of the next node with this role. */
+  /** Returns the default name for the next node that is added with this role. */
   public String nextName(Role role) {
     return word(role) + "-" + nextId(role);
   }
 
   /**
-   * The node that takes over the role and the ports of a node on another host. It is a new node,
-   * unless it was already added.
+   * Returns a node on {@code host} that has the same role and ports as {@code old}, for example to
+   * replace it. If such a node was already added to the store, returns that node. Otherwise returns
+   * a new node with the next free id.
    */
   public Node successor(Node old, String host) {
     Node next =
@@ -196,7 +208,7 @@ public record Topology(int portBase, List<Node> nodes, NodeChanges changes) {
         .orElse(next);
   }
 
-  /** The nodes with the given role, sorted from the highest id to the lowest. */
+  /** Returns the nodes with the given role, sorted from the highest id to the lowest. */
   List<Node> nodes(Role role) {
     return nodes.stream()
         .filter(node -> node.role() == role)

@@ -6,11 +6,12 @@ import java.net.URI;
 import java.net.URISyntaxException;
 
 /**
- * Where front ends send their OpenTelemetry spans.
+ * The settings in the section {@code tracing}: where front ends send their OpenTelemetry spans.
  *
- * @param endpoint the URL at which a collector accepts traces (OTLP over HTTP), or an empty text if
- *     tracing is off
- * @param samplePercent the share of the requests without a trace context that get a span
+ * @param endpoint the URL at which a collector accepts traces (OTLP over HTTP), or an empty string
+ *     if tracing is off
+ * @param samplePercent the percentage of requests that get a span, among those that arrive without
+ *     a trace context
  */
 public record TracingSettings(String endpoint, int samplePercent) {
   public TracingSettings {

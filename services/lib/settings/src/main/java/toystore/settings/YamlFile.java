@@ -23,15 +23,21 @@ import org.yaml.snakeyaml.nodes.Tag;
  */
 public final class YamlFile {
   /**
-   * The largest depth of nested maps and lists. Valid settings are less deep, but a list that
-   * contains itself (by a YAML alias) is infinitely deep.
+   * The maximum nesting depth of maps and lists. Valid settings stay below it. It stops the endless
+   * recursion in a list that contains itself through a YAML alias.
    */
   private static final int MAX_DEPTH = 20;
 
-  /** Aliases that refer to each other make gigabytes of a few lines. */
+  /**
+   * The maximum total length of all values after YAML aliases are expanded. Without a limit, a few
+   * lines of nested aliases could expand to gigabytes.
+   */
   private static final int MAX_CHARACTERS = 1 << 20;
 
-  /** The length of the values so far. An alias counts with all that it stands for. */
+  /**
+   * The total length of the values that were read so far. Each use of a YAML alias adds the full
+   * length of the content to which it refers.
+   */
   private int characters;
 
   private YamlFile() {}

@@ -6,12 +6,13 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 
 /**
- * Marks an optional field that a record got after its first release. The field is {@code Nullable}
- * and follows all older fields. CBOR, JSON and hashes leave it out while it is null, so a record
- * that does not use the field keeps its bytes. All readers accept its absence.
+ * Marks an optional field that was added to a record after the record's first release. The field is
+ * {@code Nullable} and is declared after all older fields. While it is null, it is left out of
+ * CBOR, JSON and hashes. So a record that does not use the field is encoded exactly as in the older
+ * release. All decoders accept input without the field.
  *
- * <p>A record that only the store reads can also add a {@code boolean}. Its value false is then
- * treated like null.
+ * <p>If only the store itself decodes a record, an added field can also be a {@code boolean}. The
+ * value false is then treated like null.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @JacksonAnnotationsInside

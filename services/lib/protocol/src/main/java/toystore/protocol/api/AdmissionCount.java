@@ -1,8 +1,10 @@
 package toystore.protocol.api;
 
 /**
- * How many are admitted at a place now.
+ * The number of tickets that are currently admitted at one door.
  *
- * @param places the units that these tickets took of the pool, which is the number of people
+ * @param at the door: the name of a pool, or of a product for tickets that use no pool
+ * @param places the number of people that these tickets have admitted, which is the number of units
+ *     that they took from the pool
  */
 public record AdmissionCount(String at, long tickets, long places) {}

@@ -3,14 +3,20 @@ package toystore.protocol.api;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 
-/** Whether a product can be bought. It has the first of these values that applies. */
+/**
+ * Whether a product can be bought. If several values apply, the product has the one that is
+ * declared first.
+ */
 public enum Availability {
-  /** One of its pools is called off. */
+  /** One of the product's pools is called off. */
   CALLED_OFF,
   CLOSED,
   UPCOMING,
   ON_SALE,
-  /** Nothing is free, but the end of reservations could change that. */
+  /**
+   * No unit is free, but some units are only reserved. They go on sale again if their checkouts
+   * expire or are released.
+   */
   ALL_RESERVED,
   SOLD_OUT;
 

@@ -9,15 +9,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of {@code POST /checkouts}.
+ * A request to create a checkout: the body of {@code POST /checkouts}.
  *
- * @param customer the shop's name for the buyer; a product with a limit needs one
- * @param reference the shop's name for this purchase, such as the number of a cart
- * @param expiresIn the seconds for which the units are reserved; null for the default
- * @param expectedTotal the store refuses the basket if its total is another one
- * @param confirm whether the orders are placed at once
- * @param waits true if the checkout joins the queue of its pool, otherwise null
- * @param paidBy how the seller's own staff took the money, such as {@code cash}; null for the shop
+ * @param customer the shop's identifier for the buyer. It is required if a product has a limit per
+ *     customer
+ * @param reference the shop's identifier for this checkout, such as the number of a cart
+ * @param expiresIn the number of seconds for which the units are reserved; null for the default
+ * @param expectedTotal if not null, the store refuses the basket unless its total price is this
+ *     amount
+ * @param confirm whether the orders are placed at once, without a reservation
+ * @param waits true if the checkout waits in the queue of its pool when it cannot be reserved at
+ *     once; otherwise null
+ * @param paidBy the payment method if the seller's own staff took the money, such as {@code cash};
+ *     null if the online shop took it
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Basket(
@@ -32,13 +36,16 @@ public record Basket(
   public static final int MAX_LINES = 2_000;
   public static final int DEFAULT_SECONDS = 600;
 
-  /** The longest life of a reservation, with all its extensions. */
+  /** The maximum lifetime of a reservation in seconds, including all its extensions. */
   public static final int MAX_SECONDS = 86_400;
 
-  /** The most extensions of one checkout. Those that do not move its deadline count too. */
+  /**
+   * The maximum number of requests to extend one checkout. A request counts even if it does not
+   * move the deadline.
+   */
   public static final int MAX_EXTENSIONS = 2_000;
 
-  /** Some units of one product. */
+  /** One line of a basket: a product and the number of units to buy. */
   public record Line(String name, int quantity) {}
 
   public Basket {
@@ -46,7 +53,7 @@ public record Basket(
     waits = Boolean.TRUE.equals(waits) ? waits : null;
   }
 
-  /** A basket without options. */
+  /** Creates a basket with these lines and no options. */
   public static Basket of(Line... lines) {
     return new Basket(List.of(lines), null, null, null, null, false, null, null);
   }
@@ -71,12 +78,19 @@ public record Basket(
     return new Basket(lines, customer, reference, expiresIn, expectedTotal, true, waits, paidBy);
   }
 
-  /** This basket waits for its turn if it cannot be reserved at once. It needs a customer. */
+  /**
+   * Returns a copy that waits in the queue of its pool if it cannot be reserved at once. Such a
+   * basket must have a customer.
+   */
   public Basket waiting() {
     return new Basket(lines, customer, reference, expiresIn, expectedTotal, confirm, true, paidBy);
   }
 
-  /** Staff take the money, and the takings count it under this label. It needs the role sell. */
+  /**
+   * Returns a copy for a sale in which the seller's staff take the money. The label is the payment
+   * method, such as {@code cash}, under which the daily {@link Takings} list the money. The client
+   * needs the role {@code sell}.
+   */
   public Basket withPaidBy(@Nullable String label) {
     return new Basket(lines, customer, reference, expiresIn, expectedTotal, confirm, waits, label);
   }

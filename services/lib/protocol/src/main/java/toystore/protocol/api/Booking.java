@@ -4,14 +4,18 @@ import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One movement of money, as the report and the takings count it.
+ * One movement of money: a sale, a refund or a payout. The sales report ({@link SalesRow}) and the
+ * {@link Takings} are sums of bookings. A {@link Payout} is the payment of a refund that staff
+ * still owed.
  *
- * @param time in UTC
- * @param day in the zone of the report
- * @param kind sale, refund or payout
- * @param paidBy the row of the takings, or null for that of the shop
- * @param exchangeOf the old order, in both parts of an exchange
- * @param calledOff the pool whose call-off has made a refund
+ * @param day the date in the time zone of the report
+ * @param time the time in UTC
+ * @param kind "sale", "refund" or "payout"
+ * @param paidBy the payment label under which the takings list this booking, such as "cash"; null
+ *     if the online shop moved the money
+ * @param exchangeOf the number of the old order if the booking is the refund or the sale of a
+ *     ticket exchange; otherwise null
+ * @param calledOff the pool whose call-off has caused this refund, or null
  */
 public record Booking(
     String day,
@@ -27,6 +31,9 @@ public record Booking(
     @Nullable String paidBy,
     @Nullable Long exchangeOf,
     @Nullable String calledOff) {
-  /** The kind of the two bookings that move money from {@code owed} to the label of a payout. */
+  /**
+   * The value of {@code kind} for a payout. Each payout has two bookings, which move its amount
+   * from the label {@code owed} to the label with which staff paid it, such as {@code cash}.
+   */
   public static final String PAYOUT = "payout";
 }

@@ -5,16 +5,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a whole call-off, whoever has asked for it. A dry run adds what would still happen.
+ * The progress of a call-off, which closes a pool and refunds its orders. The sums cover the whole
+ * call-off, including the work of earlier requests from any client. In a dry run, they also include
+ * the refunds that the call-off would still make.
  *
- * @param number names this call-off; null until it has begun
- * @param done false if the request must be repeated. The sums are not complete before
- * @param owed the part of the amount that staff pay back with payouts
- * @param byHand the part of the amount for which the shop has no payment, with {@code owed}
- * @param released the reservations that were released, or in a dry run would be
- * @param waiting the checkouts that waited in the pool's queue
- * @param held the units that may still become orders
- * @param free the part of the amount that nobody has paid, and nobody pays back; null for 0
+ * @param number identifies this call-off; null until it has begun
+ * @param done whether the call-off is finished. While it is false, the client must repeat the
+ *     request, and the sums are incomplete
+ * @param amount the total amount of the refunds
+ * @param owed the part of {@code amount} that the seller's staff have to pay back, each time
+ *     recording a {@link Payout}
+ * @param byHand the part of {@code amount} that staff took and that the online shop therefore does
+ *     not pay back. It includes {@code owed}
+ * @param released the number of reservations that were released, or that would be released in a dry
+ *     run
+ * @param waiting the number of checkouts that were waiting in the pool's queue
+ * @param held the number of units for which the call-off still waits, because they may yet become
+ *     orders
+ * @param free the part of {@code amount} that the buyers got for free, so that nobody pays it back;
+ *     null if it is 0
  */
 public record CallOff(
     String pool,
@@ -32,11 +41,12 @@ public record CallOff(
     List<String> warnings,
     @Added @Nullable BigDecimal free) {
   /**
-   * The sums of one product.
+   * The sums of a call-off for one product.
    *
-   * @param choice {@code cancel}, {@code refund} or {@code fair_share}; null if nobody has chosen
-   * @param each the money for each ticket, if the choice is {@code refund}
-   * @param refundedOrders the part of the orders that has its refund already
+   * @param choice what happens to the product's tickets: {@code cancel}, {@code refund} or {@code
+   *     fair_share} (see {@link CallOffRequest}); null if no request has chosen yet
+   * @param each the amount that is refunded for each ticket, if the choice is {@code refund}
+   * @param refundedOrders how many of the {@code orders} are already refunded
    */
   public record Row(
       String name,

@@ -4,11 +4,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The choices for a call-off. Each product of the pool needs one, except in a dry run.
+ * A request to call off a pool, which closes the pool and refunds its orders. The request chooses
+ * what happens to the tickets of each product that uses the pool. Every such product needs a
+ * choice, except in a dry run.
  *
- * @param cancelOthers cancels the tickets of the products that are not named
- * @param fairShare refunds this evening's part of those tickets instead
- * @param number the call-off to continue, or null if the request may begin one
+ * @param products the choices for individual products
+ * @param cancelOthers whether to cancel the tickets of all products that are not in {@code
+ *     products}
+ * @param fairShare an alternative to {@code cancelOthers} if the pool is an evening. A ticket that
+ *     is valid for further evenings stays valid, and gets back the part of its price that belongs
+ *     to this evening. Any other ticket is cancelled
+ * @param number the number of the call-off to continue, or null if the request may begin a new
+ *     call-off
  */
 public record CallOffRequest(
     List<Item> products,
@@ -16,19 +23,25 @@ public record CallOffRequest(
     boolean fairShare,
     boolean dryRun,
     @Added @Nullable Long number) {
-  /** The repetition after an answer. It cannot call off a pool that was opened again meanwhile. */
+  /**
+   * Returns the request that continues the call-off after the given answer. It carries the number
+   * of that call-off, so it cannot begin a new call-off if the pool was reopened in the meantime.
+   */
   public CallOffRequest after(CallOff answer) {
     return new CallOffRequest(products, cancelOthers, fairShare, dryRun, answer.number());
   }
 
-  /** The choice for one product. */
+  /** The choice of what happens to the tickets of one product. */
   public record Item(String name, @Added @Nullable Boolean cancel, @Added @Nullable Price amount) {
-    /** Cancels the tickets, and refunds their value. */
+    /** Returns the choice that cancels the product's tickets and refunds their value. */
     public static Item cancelling(String product) {
       return new Item(product, true, null);
     }
 
-    /** Refunds an amount for each ticket, which stays valid. */
+    /**
+     * Returns the choice that refunds the given amount for each ticket of the product. The tickets
+     * stay valid.
+     */
     public static Item refunding(String product, Price each) {
       return new Item(product, null, each);
     }

@@ -3,7 +3,7 @@ package toystore.protocol.api;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 
-/** How far the call-off of a pool is. */
+/** Whether the call-off of a pool is still running or has finished. */
 public enum CallOffState implements Coded {
   RUNNING(0),
   DONE(1);

@@ -3,13 +3,18 @@ package toystore.protocol.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one product or pool after a {@link ProductChange}, also of a retired one.
+ * The state of one product or pool after a {@link ProductChange}. It is reported even if the
+ * product or pool is retired.
  *
- * @param price 0 for a pool, because released clients need a price
- * @param quantity what is left of a product, given its pools
- * @param ownQuantity the own stock of a product that has ever used a pool, otherwise null
- * @param ownVersion the version of that stock
- * @param pool whether it is a pool
+ * @param price the price of a product. A pool has no price, but this field is 0 and not null,
+ *     because already released clients require it
+ * @param quantity the units that are left. For a product, this is the lower of its own stock and
+ *     the number that its pools allow
+ * @param ownQuantity the product's own stock, regardless of its pools; null unless this is a
+ *     product that has ever used a pool
+ * @param ownVersion the version of the product's own stock; null whenever {@code ownQuantity} is
+ *     null
+ * @param pool whether this is a pool and not a product
  */
 public record ChangedProduct(
     String name,
@@ -20,7 +25,7 @@ public record ChangedProduct(
     @Added @Nullable Long ownQuantity,
     @Added @Nullable Long ownVersion,
     @Added boolean pool) {
-  /** A product that has never used a pool. */
+  /** Creates the state of a product that has never used a pool. */
   public ChangedProduct(String name, Price price, long quantity, long version, boolean retired) {
     this(name, price, quantity, version, retired, null, null, false);
   }

@@ -9,12 +9,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * A checkout as clients see it.
  *
- * @param id whoever knows it may read, extend, confirm and release the checkout
- * @param expiresIn the whole seconds that remain; null unless the checkout is reserved
- * @param ahead at most this many checkouts wait before this one; null unless it waits and has a
- *     place
- * @param paidBy how staff have taken the money; null if the shop has
- * @param exchangeOf the order whose tickets were exchanged for this checkout
+ * @param id identifies the checkout. Anyone who knows the id may read, extend, confirm and release
+ *     the checkout
+ * @param expiresIn the whole seconds until the reservation expires; null unless the checkout is
+ *     reserved
+ * @param ahead an upper bound on the number of checkouts before this one in the queue; null if the
+ *     checkout is not waiting, or has no position in the queue yet
+ * @param paidBy the payment method if the seller's staff took the money, such as {@code cash}; null
+ *     if the online shop took it
+ * @param exchangeOf the number of the order whose tickets were exchanged for those of this
+ *     checkout, or null
  */
 public record Checkout(
     String id,
@@ -34,8 +38,9 @@ public record Checkout(
   }
 
   /**
-   * A checkout starts reserved, or waiting in a queue. Only a late payment leads on from expired,
-   * to confirmed.
+   * The state of a checkout. A new checkout is reserved, or is waiting in a queue. An expired
+   * checkout can still become confirmed if its payment arrives late, but can change to no other
+   * state.
    */
   public enum State implements Coded {
     RESERVED(0),
@@ -63,11 +68,13 @@ public record Checkout(
   }
 
   /**
-   * The units of one product.
+   * One line of a checkout: a product, its quantity and its price.
    *
-   * @param orderNumber null unless the checkout is confirmed
-   * @param proof says which order a later write means; null without an order, and if a node of an
-   *     older release has answered
+   * @param orderNumber the number of the order that this line has become; null unless the checkout
+   *     is confirmed
+   * @param proof the proof of the order. Send it with later requests that change the order, because
+   *     a restore can give the same number to another order. Null if there is no order, or if a
+   *     node of an older release has answered
    */
   public record Line(
       String name,

@@ -7,20 +7,27 @@ import java.security.NoSuchAlgorithmException;
 import java.util.function.Function;
 
 /**
- * The draw that has ordered the checkouts which waited for the opening of a pool.
+ * The lottery that takes place when the sale of a pool opens. It puts the checkouts that were
+ * already waiting in the pool's queue into a random sequence.
  *
- * @param seed 32 random bytes in lower-case hex
- * @param entries the number of these checkouts
+ * @param name the name of the pool
+ * @param seed the random seed of the draw: 32 bytes as lower-case hexadecimal digits
+ * @param entries the number of checkouts that took part in the draw
  */
 public record Draw(String name, String seed, int entries) implements FeedEvent.Data {
 
-  /** The SHA-256 of {@code SEED:ID}. Checkouts are ordered by it, as unsigned bytes. */
+  /**
+   * Returns the lot of a checkout, which is the SHA-256 hash of the text {@code seed + ":" +
+   * checkoutId}. The draw sorts the checkouts by their lots in ascending order, comparing unsigned
+   * bytes.
+   */
   public byte[] lot(String checkoutId) {
     return lots().apply(checkoutId);
   }
 
   /**
-   * Like {@link #lot}, for many checkouts. It hashes the seed only once, which is half the work.
+   * Returns a function that computes {@link #lot} for many checkouts. It hashes the seed only once,
+   * which saves half of the work.
    */
   public Function<String, byte[]> lots() {
     MessageDigest seeded = sha256();

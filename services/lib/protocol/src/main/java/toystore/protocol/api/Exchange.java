@@ -3,9 +3,11 @@ package toystore.protocol.api;
 import java.math.BigDecimal;
 
 /**
- * Old tickets have become new ones.
+ * The result of an exchange, which cancels tickets of an order and sells new tickets in one step.
  *
- * @param difference what the caller collects, or returns if it is negative. What nobody has paid is
- *     never returned
+ * @param cancellation the cancellation of the old tickets
+ * @param checkout the checkout with the new tickets
+ * @param difference the amount that the caller collects from the buyer, or pays to the buyer if it
+ *     is negative. The buyer gets no money for any part of the old tickets that was free
  */
 public record Exchange(Refund cancellation, Checkout checkout, BigDecimal difference) {}

@@ -6,12 +6,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to exchange tickets of an order for a new basket. Begin with {@link #of}.
+ * A request to exchange tickets of an order for new tickets. Create it with {@link #of}.
  *
- * @param units the numbers of the old tickets
- * @param expectedDifference the store refuses if the new total less the old value is another sum
- * @param paidBy how staff collect or return the difference; needed unless that is 0
- * @param ifUnused whether the store refuses if one of the old tickets was ever admitted
+ * @param units the numbers of the old tickets within their order
+ * @param expectedDifference if not null, the store refuses the exchange unless the price of the new
+ *     tickets minus the value of the old tickets is this amount
+ * @param paidBy the payment method with which staff collect or pay back the difference, such as
+ *     {@code cash}; required unless the difference is 0
+ * @param ifUnused whether the store refuses the exchange if one of the old tickets was ever
+ *     admitted
  */
 public record ExchangeRequest(
     List<Integer> units,
@@ -36,7 +39,10 @@ public record ExchangeRequest(
     return new ExchangeRequest(units, lines, expectedDifference, label, ifUnused);
   }
 
-  /** Also exchanges tickets that were admitted. The new ones then get in again. */
+  /**
+   * Returns a copy that also exchanges tickets that were already admitted. The new tickets are
+   * unused, so their holders can enter again.
+   */
   public ExchangeRequest evenIfUsed() {
     return new ExchangeRequest(units, lines, expectedDifference, paidBy, false);
   }

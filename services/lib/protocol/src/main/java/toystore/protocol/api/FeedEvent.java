@@ -8,13 +8,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One change in the feed.
+ * One event in the feed, which lists all changes of checkouts and orders.
  *
- * @param id the place from which a reader continues after this event
+ * @param id the cursor with which a reader continues the feed after this event
  * @param type for example {@code checkout.reserved} or {@code order.placed}
- * @param data what has changed; test its class with {@code instanceof}
- * @param time when it happened by the leader's wall clock, as an RFC 3339 time in UTC. The feed
- *     always has it. Only the sequence of the feed tells what came first
+ * @param data the content of the event. Its class depends on the type (see {@link Data}), so test
+ *     it with {@code instanceof}
+ * @param time when the change happened by the leader's wall clock, as an RFC 3339 time in UTC. It
+ *     is never null in an event from the feed. Do not sort events by it, because only their
+ *     sequence in the feed shows which came first
  */
 public record FeedEvent(
     String id,
@@ -31,8 +33,10 @@ public record FeedEvent(
   public static final int MAX_PAGE = 1_000;
 
   /**
-   * A reader of JSON takes the class of the data from the type. Only this parameter says so,
-   * because a writer would otherwise replace the type with one name for each class.
+   * Creates an event. The annotations on {@code data} make Jackson choose its class by the field
+   * {@code type} when it deserializes an event. They are on this constructor parameter only, so
+   * that they do not affect serialization. Otherwise Jackson would overwrite {@code type} with one
+   * fixed name for each class, although several types share a class.
    */
   public FeedEvent(
       String id,
@@ -73,15 +77,16 @@ public record FeedEvent(
   /**
    * The content of an event. It is an {@link Order} for {@link #ORDER_PLACED}, a {@link Refund} for
    * {@link #ORDER_CANCELLED} and {@link #ORDER_REFUNDED}, and a {@link Draw} for {@link
-   * #POOL_DRAWN}. The types that begin with {@code checkout.} have a {@link Checkout}, and those
-   * with {@code ticket.} a {@link TicketEvent}.
+   * #POOL_DRAWN}. It is a {@link Checkout} for the types that begin with {@code checkout.}, and a
+   * {@link TicketEvent} for the types that begin with {@code ticket.}.
    */
   public sealed interface Data permits Order, Refund, Checkout, TicketEvent, Draw, Unknown {}
 
   /**
-   * The content of a type of event that a later release has added. Skip such an event.
+   * The content of an event whose type this library does not know, because a later release of the
+   * store has added it. Skip such an event.
    *
-   * @param fields the JSON object, whose values are texts, numbers, booleans, lists and maps
+   * @param fields the JSON object, whose values are strings, numbers, booleans, lists and maps
    */
   public record Unknown(@JsonValue Map<String, Object> fields) implements Data {
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)

@@ -4,16 +4,19 @@ import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An order, with its price and what is cancelled of it. Only a client that may sell gets its
- * checkout, customer and reference.
+ * An order, with its price and the number of its cancelled units. The fields {@code checkout},
+ * {@code customer} and {@code reference} are filled only for a client with at least the role {@code
+ * sell}. The fields {@code paidBy}, {@code exchangeOf} and {@code refunded} are filled only by
+ * {@code /reports/orders}.
  *
- * @param placedAt in UTC, for example {@code 2026-12-23T04:10:05.120Z}
- * @param cancelled the units that are cancelled by now; null in an event of the feed
- * @param proof says which order a later write means
- * @param paidBy how staff have taken the money. Only {@code /reports/orders} has this field and the
- *     next two
- * @param exchangeOf the order that was exchanged for this one
- * @param refunded the sum of all its refunds so far
+ * @param placedAt when the order was placed, in UTC, for example {@code 2026-12-23T04:10:05.120Z}
+ * @param cancelled the number of units that have been cancelled so far; null in an event of the
+ *     feed
+ * @param proof identifies this order. Send it with later requests that change the order, because a
+ *     restore can give the same number to another order
+ * @param paidBy the payment method if the seller's staff took the money, such as {@code cash}
+ * @param exchangeOf the number of the order whose tickets were exchanged for this order
+ * @param refunded the sum of all refunds of this order so far
  */
 public record Order(
     long number,
@@ -31,7 +34,7 @@ public record Order(
     @Added @Nullable BigDecimal refunded)
     implements FeedEvent.Data {
 
-  /** This order with the units that are cancelled. */
+  /** Returns a copy of this order with the given number of cancelled units. */
   public Order withCancelled(int units) {
     return new Order(
         number,

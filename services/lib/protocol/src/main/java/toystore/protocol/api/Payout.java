@@ -5,17 +5,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Staff have paid all that an order was owed.
+ * A payment in which the seller's staff gave a buyer all the refund money that was still owed for
+ * an order. Money is owed if staff took the payment for tickets that were later refunded, for
+ * example by a call-off.
  *
- * @param time by the leader's wall clock, as an RFC 3339 time in UTC
- * @param by the name of the token or certificate, if it is known
+ * @param paidBy the payment method, such as {@code cash}
+ * @param time when the payout was recorded by the leader's wall clock, as an RFC 3339 time in UTC
+ * @param by the name of the access token or certificate that recorded the payout, or null if
+ *     unknown
  */
 public record Payout(
     long orderNumber, BigDecimal amount, String paidBy, String time, @Added @Nullable String by) {
   /**
-   * What an order is still owed, and its payouts, oldest first.
+   * The amount that staff still owe the buyer of an order, and the payouts for that order, oldest
+   * first.
    *
-   * @param proof that of the order, also if it is archived; null from a node of an older release
+   * @param proof the proof of the order, which is present even if the order is archived; null if a
+   *     node of an older release has answered
    */
   public record Account(
       long orderNumber, BigDecimal owed, List<Payout> payouts, @Added @Nullable String proof) {}

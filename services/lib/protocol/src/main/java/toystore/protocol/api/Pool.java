@@ -3,20 +3,25 @@ package toystore.protocol.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stock that products share, as clients see it.
+ * A pool as clients see it. A pool is stock that several products share.
  *
- * @param quantity the free units, without the reserved ones
- * @param limit the most units that one customer may have, or 0 for any number
- * @param opensAt an RFC 3339 time in UTC, or null if none is set
- * @param pace the most turns in a minute, or 0 for any number
+ * @param quantity the number of free units, which excludes reserved units
+ * @param limit the maximum number of units that one customer may have, or 0 for no limit
+ * @param opensAt when the sale opens, as an RFC 3339 time in UTC, or null if no opening is set
+ * @param pace the maximum number of waiting checkouts that get a reservation from the queue in a
+ *     minute, or 0 for no limit
  * @param waiting the number of checkouts in the queue
- * @param startsAt the beginning, if the pool is an evening
- * @param partOf the evening of which the pool is a share
- * @param door whether people are admitted here; null if the store does not know descriptions
- * @param calledOff null unless the pool is called off
- * @param held the units that undecided requests have taken, or null for none
- * @param doorForAll true if the pool is no evening and the seller has given it a door, so that it
- *     also admits tickets that have an evening; otherwise null
+ * @param startsAt when the event begins, if the pool is an evening
+ * @param partOf if the pool is a share (a limited part of an evening, such as its balcony), the
+ *     name of that evening
+ * @param door whether tickets are admitted at this pool; null if the store is too old to support
+ *     this field
+ * @param calledOff the state of the pool's call-off, or null if the pool is not called off
+ * @param held the number of units that are set aside for requests that are not decided yet, or null
+ *     if there are none
+ * @param doorForAll normally, a ticket for an evening is admitted only at evenings. This field is
+ *     true if such tickets are also admitted at this pool, although it is not an evening, because
+ *     the seller has explicitly given it a door. Otherwise it is null
  */
 public record Pool(
     String name,

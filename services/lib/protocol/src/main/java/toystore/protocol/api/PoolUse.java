@@ -1,7 +1,10 @@
 package toystore.protocol.api;
 
-/** The units of a pool that one unit of a product takes. */
+/**
+ * A product's use of a pool: each unit of the product takes {@code quantity} units from the pool
+ * {@code name}.
+ */
 public record PoolUse(String name, int quantity) {
-  /** The most pools that one product can use. */
+  /** The maximum number of pools that one product can use. */
   public static final int MAX_POOLS = 32;
 }

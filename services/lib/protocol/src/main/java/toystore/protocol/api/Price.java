@@ -42,7 +42,7 @@ public record Price(long cents) {
     }
   }
 
-  /** Like {@link #of(BigDecimal)}, for a text such as {@code "15.99"}. */
+  /** Parses a decimal number such as {@code "15.99"}, with the rules of {@link #of(BigDecimal)}. */
   public static Price of(String amount) {
     try {
       return of(new BigDecimal(amount));

@@ -6,16 +6,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * A product, with its stock and the rules of its sale.
  *
- * @param quantity the units that can be bought now, without the reserved ones
- * @param restock never also if the whole store restocks nothing
- * @param limit the most units that one customer may have, or 0 for any number
- * @param ownQuantity the product's own stock, whatever its pools allow. This field and the
- *     following ones are null if the store does not know pools
- * @param ownVersion the version of the own stock, with which a count is compared
- * @param opensAt the product's own opening, as an RFC 3339 time in UTC; null if it has none
- * @param state the state of the product together with its pools
- * @param listed whether a shop should offer the product. This field and the next one are null if
- *     the store does not know descriptions
+ * <p>The field {@code ownQuantity} and all fields after it are null if the store is too old to
+ * support pools. The fields {@code listed} and {@code availability} are also null if the store is
+ * too old to support descriptive fields such as {@code title}.
+ *
+ * @param quantity the number of units that can be bought now, which excludes reserved units
+ * @param restock whether the product is restocked automatically when it is sold out. It is {@code
+ *     NEVER} for all products if automatic restocking is turned off in the store's settings
+ * @param limit the maximum number of units that one customer may have, or 0 for no limit
+ * @param ownQuantity the product's own stock, regardless of how many units its pools have left
+ * @param ownVersion the version of the product's own stock. Pass it to {@link
+ *     ProductChange#count(String, long, long)}, which is refused if the stock has changed since
+ * @param opensAt when the sale of the product itself opens, regardless of its pools, as an RFC 3339
+ *     time in UTC; null if no opening is set
+ * @param state the combined sale state of the product and its pools. It is open only if all of them
+ *     are open
+ * @param listed whether a shop should offer the product
  */
 public record Product(
     String name,

@@ -9,12 +9,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change of one product or pool. Begin with a static method such as {@link #add}, {@link
- * #addPool} or {@link #set}, and give further fields with the other methods, which return a copy. A
- * field that is null stays as it is. The store refuses a field that does not fit the action.
+ * A change of one product or pool. Create it with a static method such as {@link #add}, {@link
+ * #addPool} or {@link #set}. Then set further fields with the instance methods, each of which
+ * returns a copy. A field that is null leaves the current value unchanged. The store refuses a
+ * change that has a field which its action does not support.
  *
  * @param action the name of the action in the API, such as {@code add-pool}
- * @param opensAt an RFC 3339 time, or {@link #NO_TIME}. So are the other two times
+ * @param opensAt when the sale opens, as an RFC 3339 time, or {@link #NO_TIME} to remove the
+ *     opening. {@code closesAt} and {@code startsAt} have the same format
  */
 public record ProductChange(
     String action,
@@ -37,10 +39,16 @@ public record ProductChange(
     @Added @Nullable String startsAt,
     @Added @Nullable String partOf,
     @Added @Nullable Boolean door) {
-  /** The quantity of a stock that never runs out. Such a product sells what its pools have. */
+  /**
+   * The quantity that stands for unlimited stock. The sales of a product with this quantity are
+   * limited only by its pools.
+   */
   public static final long UNLIMITED = 1_000_000_000_000L;
 
-  /** The text that removes a time. */
+  /**
+   * The value of {@code opensAt}, {@code closesAt} or {@code startsAt} that removes the current
+   * time.
+   */
   public static final String NO_TIME = "none";
 
   private static final RecordComponent[] FIELDS = ProductChange.class.getRecordComponents();
@@ -51,17 +59,23 @@ public record ProductChange(
     uses = uses == null ? null : List.copyOf(uses);
   }
 
-  /** Adds a product, or sells a retired one again. The store refuses a name that is on sale. */
+  /**
+   * Adds a product, or puts a retired product on sale again. The store refuses the change if a
+   * product with this name exists and is not retired.
+   */
   public static ProductChange add(String name, Price price, long quantity) {
     return of("add", name).with("price", price).with("quantity", quantity);
   }
 
-  /** Adds a pool, or uses a retired one again. Later changes of the same request can use it. */
+  /**
+   * Adds a pool, or reactivates a retired pool. Later changes in the same request can already refer
+   * to the pool.
+   */
   public static ProductChange addPool(String name, long quantity) {
     return of("add-pool", name).with("quantity", quantity);
   }
 
-  /** Changes the price. Purchases in progress keep the old one. */
+  /** Changes the price. Purchases that are already in progress keep the old price. */
   public static ProductChange price(String name, Price price) {
     return of("price", name).with("price", price);
   }
@@ -71,21 +85,29 @@ public record ProductChange(
     return of("restock", name).with("quantity", units);
   }
 
-  /** Adds units, or removes some if the number is negative. It can have a reason. */
+  /**
+   * Adds units to the stock, or removes units if the number is negative. Use {@link #withReason} to
+   * record why.
+   */
   public static ProductChange adjust(String name, long units) {
     return of("adjust", name).with("quantity", units);
   }
 
   /**
-   * Sets the units on hand, unless the stock has changed since the count. It can have a reason.
+   * Sets the stock to the number of units that were counted in a stocktaking. The store refuses the
+   * change if the stock has changed since the count. Use {@link #withReason} to record why.
    *
-   * @param ifVersion the {@link Product#ownVersion} or {@link Pool#version} that was counted
+   * @param ifVersion the {@link Product#ownVersion} or {@link Pool#version} at the time of the
+   *     count
    */
   public static ProductChange count(String name, long quantity, long ifVersion) {
     return count(name, quantity).with("ifVersion", ifVersion);
   }
 
-  /** Sets the units on hand of a name that the previous change of the same request adds. */
+  /**
+   * Sets the stock without a version check. This is allowed only directly after the change that
+   * adds the same product or pool, in the same request.
+   */
   public static ProductChange count(String name, long quantity) {
     return of("count", name).with("quantity", quantity);
   }
@@ -95,39 +117,56 @@ public record ProductChange(
     return of("retire", name);
   }
 
-  /** Changes only the fields that you then give. */
+  /**
+   * Creates a change that modifies only the fields that you then set with methods such as {@link
+   * #withLimit}.
+   */
   public static ProductChange set(String name) {
     return of("set", name);
   }
 
-  /** Whether a product that is sold out refills itself. A new product does not. */
+  /**
+   * Sets whether the product is restocked automatically when it is sold out. By default, a new
+   * product is not.
+   */
   public ProductChange withRestock(RestockPolicy policy) {
     return with("restock", policy);
   }
 
-  /** The most units that one customer may have, or 0 for any number. */
+  /** Sets the maximum number of units that one customer may have. The value 0 means no limit. */
   public ProductChange withLimit(long units) {
     return with("limit", units);
   }
 
-  /** A note for the history, only for {@link #adjust} and {@link #count}. */
+  /**
+   * Sets a note for the product's change history. Only {@link #adjust} and {@link #count} accept a
+   * note.
+   */
   public ProductChange withReason(String text) {
     return with("reason", text);
   }
 
   /**
-   * Accepts the risk for which the store has refused with {@link Refusal.Reason#WOULD_OVERSELL}.
+   * Makes the store accept this change even if it could lead to overselling, or to admitting a
+   * ticket twice. Without this, the store refuses such a change with {@link
+   * Refusal.Reason#WOULD_OVERSELL}.
    */
   public ProductChange allowingOversell() {
     return with("allowOversell", true);
   }
 
-  /** One unit of the product takes one unit of each of these pools, and of no other. */
+  /**
+   * Sets the pools that the product uses, replacing all earlier pools. Each unit of the product
+   * takes one unit from each of these pools.
+   */
   public ProductChange withPools(String... pools) {
     return withUses(Stream.of(pools).map(pool -> new PoolUse(pool, 1)).toList());
   }
 
-  /** Like {@link #withPools}, with any number of units of each pool. */
+  /**
+   * Sets the pools like {@link #withPools}, but also specifies how many units the product takes
+   * from each pool.
+   */
   public ProductChange withUses(List<PoolUse> pools) {
     return with("uses", pools);
   }
@@ -148,7 +187,10 @@ public record ProductChange(
     return with("closesAt", NO_TIME);
   }
 
-  /** Makes a pool an evening. Unless the change has a close, its sale closes 24 hours later. */
+  /**
+   * Sets the time at which a pool's event begins, which makes the pool an evening. Unless this
+   * change also sets a closing time, the pool's sale closes 24 hours after the beginning.
+   */
   public ProductChange startingAt(Instant time) {
     return with("startsAt", time.toString());
   }
@@ -157,37 +199,46 @@ public record ProductChange(
     return with("startsAt", NO_TIME);
   }
 
-  /** Whether checkouts can wait for a pool. */
+  /** Sets whether a pool has a queue in which checkouts can wait for its units. */
   public ProductChange withQueue(boolean hasQueue) {
     return with("queue", hasQueue);
   }
 
-  /** The most turns of a pool's queue in a minute, or 0 for any number. */
+  /**
+   * Sets the maximum number of waiting checkouts that get a reservation from a pool's queue in a
+   * minute. The value 0 means no limit.
+   */
   public ProductChange withPace(int turns) {
     return with("pace", turns);
   }
 
-  /** What buyers read in place of the name. An empty text removes it. */
+  /** Sets the title that buyers see instead of the name. An empty string removes the title. */
   public ProductChange withTitle(String text) {
     return with("title", text);
   }
 
-  /** The show or the line of goods. An empty text removes it. */
+  /**
+   * Sets the show or the product line to which the product or pool belongs. An empty string removes
+   * it.
+   */
   public ProductChange withGroup(String text) {
     return with("group", text);
   }
 
-  /** Whether a shop should offer a product. */
+  /** Sets whether a shop should offer the product. */
   public ProductChange withListed(boolean isListed) {
     return with("listed", isListed);
   }
 
-  /** The evening of which a pool is a share. An empty text removes it. */
+  /**
+   * Makes a pool a share of the given evening. A share limits a part of the evening, such as its
+   * balcony. An empty string removes the link to the evening.
+   */
   public ProductChange withPartOf(String evening) {
     return with("partOf", evening);
   }
 
-  /** Whether people are admitted at a pool. */
+  /** Sets whether a pool has a door, which means that tickets can be admitted at this pool. */
   public ProductChange withDoor(boolean hasDoor) {
     return with("door", hasDoor);
   }
@@ -198,7 +249,10 @@ public record ProductChange(
         null, null, null, null, null);
   }
 
-  /** Copies by reflection, so that no method above lists all fields. */
+  /**
+   * Returns a copy with one field replaced. It uses reflection, so that the methods above need not
+   * each list all fields.
+   */
   private ProductChange with(String field, Object value) {
     requireNonNull(value, field);
 

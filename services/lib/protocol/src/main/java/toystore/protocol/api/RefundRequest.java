@@ -6,18 +6,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to cancel tickets of an order, or to give money back. Begin with {@link #ofQuantity},
- * {@link #ofUnits} or {@link #ofAmount}.
+ * A request to cancel tickets of an order, or to give money back. Create it with {@link
+ * #ofQuantity}, {@link #ofUnits} or {@link #ofAmount}.
  *
- * @param restock whether the units can be bought again
- * @param units which tickets; without it, the store takes unused ones first
- * @param ifUnused whether the store refuses if one of these tickets was ever admitted
- * @param amount what the buyer gets back; without it, the price less these units' part of earlier
- *     refunds
- * @param payBack false if the money is settled in another way, so that the shop pays nothing. With
- *     true, the shop pays back what it took, and what staff took is owed
- * @param once a label that the store accepts only once for each order, from whichever client
- * @param paidBy how the seller's own staff returned the money, such as {@code cash}
+ * @param restock whether the cancelled units go on sale again
+ * @param units the numbers of the tickets to cancel. If it is null, the store chooses the tickets,
+ *     and takes unused tickets first
+ * @param ifUnused whether the store refuses the request if one of the tickets to cancel was ever
+ *     admitted
+ * @param amount the money that the buyer gets back. If it is null, the buyer gets the price of the
+ *     cancelled tickets, less their part of earlier refunds
+ * @param payBack if true, the money goes back the way it came: the online shop pays back the money
+ *     that it took, and the money that the seller's staff took is recorded as owed by them. If
+ *     false, the money is settled in another way, and the shop pays nothing
+ * @param once a label that prevents a duplicate refund. The store accepts each label only once for
+ *     an order, even from different clients
+ * @param paidBy the payment method if the seller's own staff gave the money back, such as {@code
+ *     cash}
  */
 public record RefundRequest(
     int quantity,
@@ -30,18 +35,21 @@ public record RefundRequest(
     @Added @Nullable String once,
     @Added @Nullable String paidBy) {
 
-  /** Cancels this many unused tickets. */
+  /** Creates a request that cancels this number of unused tickets. */
   public static RefundRequest ofQuantity(int quantity, boolean restock) {
     return new RefundRequest(quantity, restock, null, null, quantity > 0, null, true, null, null);
   }
 
-  /** Cancels the tickets with these numbers, unless one of them was used. */
+  /**
+   * Creates a request that cancels the tickets with these numbers. The store refuses it if one of
+   * them was ever admitted.
+   */
   public static RefundRequest ofUnits(List<Integer> units, boolean restock) {
     return new RefundRequest(
         units.size(), restock, null, List.copyOf(units), true, null, true, null, null);
   }
 
-  /** Gives money back, and cancels no ticket. */
+  /** Creates a request that gives money back and cancels no ticket. */
   public static RefundRequest ofAmount(BigDecimal amount) {
     return ofQuantity(0, false).withAmount(amount);
   }
@@ -60,7 +68,7 @@ public record RefundRequest(
     return new RefundRequest(quantity, restock, reason, units, true, amount, payBack, once, paidBy);
   }
 
-  /** Also cancels tickets that were admitted. */
+  /** Returns a copy that also cancels tickets that were already admitted. */
   public RefundRequest evenIfUsed() {
     return new RefundRequest(
         quantity, restock, reason, units, false, amount, payBack, once, paidBy);
@@ -76,7 +84,11 @@ public record RefundRequest(
         quantity, restock, reason, units, ifUnused, amount, payBack, label, paidBy);
   }
 
-  /** Staff return the money, so the shop pays nothing. The takings count it under this label. */
+  /**
+   * Returns a copy for a refund that the seller's staff pay, so that the online shop pays nothing.
+   * The label is the payment method, such as {@code cash}, under which the daily {@link Takings}
+   * list the refund.
+   */
   public RefundRequest withPaidBy(String label) {
     return new RefundRequest(
         quantity, restock, reason, units, ifUnused, amount, false, once, label);

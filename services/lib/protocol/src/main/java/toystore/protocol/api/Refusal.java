@@ -7,15 +7,18 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why the store answered with status 409, for programs. The fields are part of the error.
+ * The machine-readable details of an error with status 409. They are fields of the error object in
+ * the response. Each field except {@code reason} is filled only for the reasons to which it
+ * applies.
  *
- * @param lines the lines that lack stock or pass a limit
- * @param total the total at today's prices
- * @param remaining the units that the order has left
+ * @param lines the products and pools that lack stock, or whose limit per customer would be
+ *     exceeded
+ * @param total the total price of the basket at the current prices
+ * @param remaining the number of units of the order that can still be cancelled
  * @param opensAt when the sale opens, as an RFC 3339 time in UTC
- * @param cause why a late payment was refused
+ * @param cause why an expired checkout could not be confirmed when its payment arrived late
  * @param ticket the ticket that was refused
- * @param remainingAmount the money that the order has left to refund
+ * @param remainingAmount the amount that can still be refunded for the order
  */
 public record Refusal(
     Reason reason,
@@ -26,18 +29,18 @@ public record Refusal(
     @Added @Nullable Reason cause,
     @Added @Nullable Ticket ticket,
     @Added @Nullable BigDecimal remainingAmount) {
-  /** A refusal without further fields. */
+  /** Creates a refusal that has only a reason. */
   public static Refusal of(Reason reason) {
     return new Refusal(reason, null, null, null, null, null, null, null);
   }
 
-  /** The refusal of a request about a ticket. */
+  /** Creates the refusal of a request about a ticket. */
   public static Refusal of(Reason reason, Ticket ticket) {
     Integer remaining = reason == Reason.TOO_MANY ? 0 : null;
     return new Refusal(reason, null, null, remaining, null, null, ticket, null);
   }
 
-  /** A line of which fewer units can be had than are wanted. */
+  /** A product or pool of which the request wants more units than its stock or its limit allows. */
   public record Line(String name, int wanted, long available) {}
 
   /** The values of {@code error.reason}. */
@@ -58,7 +61,7 @@ public record Refusal(
     QUEUE_FULL,
     WAITING,
     IN_USE,
-    /** Only a {@link Refusal#cause}: a product is no longer sold. */
+    /** A product is retired. This value appears only as a {@link Refusal#cause}. */
     RETIRED,
     REPLACED,
     CANCELLED,
@@ -68,13 +71,19 @@ public record Refusal(
     TOO_MUCH,
     ALREADY_REFUNDED,
 
-    /** The proof of the request is not that of the order which has this number now. */
+    /**
+     * The order proof in the request does not match the order that has this number. A restore may
+     * have lost the original order and reused its number.
+     */
     WRONG_ORDER,
-    /** A change of the pools of a product needs the field allow_oversell. */
+    /**
+     * The change of a product or pool could lead to overselling, or to admitting a ticket twice.
+     * The store accepts it only with the field {@code allow_oversell}.
+     */
     WOULD_OVERSELL;
 
     @Override
-    @SuppressWarnings("EnumOrdinal") // new constants are appended
+    @SuppressWarnings("EnumOrdinal") // the codes stay stable, because new constants are appended
     public int code() {
       return ordinal();
     }

@@ -3,7 +3,7 @@ package toystore.protocol.api;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 
-/** Whether a product that is sold out refills itself. */
+/** Whether the store automatically restocks a product when it is sold out. */
 public enum RestockPolicy implements Coded {
   AUTO(0),
   NEVER(1);

@@ -1,15 +1,20 @@
 package toystore.protocol.api;
 
 /**
- * A restore of the store, or a loss that its operator has accepted. What happened between the
- * backup and the restore is lost.
+ * A restore of the store from a backup, or a loss of data that the operator has accepted. All
+ * changes between the backup and the restore are lost, and the numbers of the lost orders are
+ * reused.
  *
- * @param firstOrder the first order number that the store has given again, or will give again
+ * @param firstOrder the first order number that the store reuses, or will reuse
  * @param timeMs when the restored store began to run, or when the loss was accepted, in
  *     milliseconds since 1970
  */
 public record Restore(long firstOrder, long timeMs) {
-  /** Whether a client that has read up to this order before the restore has read lost orders. */
+  /**
+   * Returns whether a client has seen orders that this restore has lost.
+   *
+   * @param lastOrder the highest order number that the client had read before the restore
+   */
   public boolean concerns(long lastOrder) {
     return lastOrder >= firstOrder;
   }

@@ -11,20 +11,21 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a report of sales covers.
+ * The parameters of a sales report: how its rows are grouped, and which days it covers.
  *
  * @param from the first day, or null to begin with the first sale
  * @param to the last day, or null to end with the last sale
- * @param zone the zone whose days count: UTC, or one that has a name in the IANA database
+ * @param zone the time zone that decides on which day a sale falls: UTC, or a zone that has a name
+ *     in the IANA database
  */
 public record SalesQuery(By by, @Nullable LocalDate from, @Nullable LocalDate to, ZoneId zone) {
   private static final String UTC = "UTC";
 
-  /** What a row of the report adds up. */
+  /** How the rows of the report are grouped. */
   public enum By {
-    /** One product on one day. */
+    /** One row for each product and day. */
     DAY,
-    /** One product on all days. */
+    /** One row for each product, summed over all days. */
     PRODUCT;
 
     @Override
@@ -33,7 +34,10 @@ public record SalesQuery(By by, @Nullable LocalDate from, @Nullable LocalDate to
     }
   }
 
-  /** The form in JSON. A plain mapper of Jackson 2 refuses the classes of {@code java.time}. */
+  /**
+   * The JSON form of a query. It has only strings, because a Jackson 2 mapper without extra modules
+   * rejects the classes of {@code java.time}.
+   */
   private record Texts(String by, @Nullable String from, @Nullable String to, String zone) {}
 
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
@@ -51,7 +55,7 @@ public record SalesQuery(By by, @Nullable LocalDate from, @Nullable LocalDate to
     return new Texts(by.toString(), given.get("from"), given.get("to"), zone.getId());
   }
 
-  /** The parameters of the request. */
+  /** Returns the query parameters of the HTTP request for this report. */
   public Map<String, String> parameters() {
     Map<String, String> parameters = new LinkedHashMap<>();
     parameters.put("by", by.toString());
@@ -65,7 +69,7 @@ public record SalesQuery(By by, @Nullable LocalDate from, @Nullable LocalDate to
     return parameters;
   }
 
-  /** Whether a day is in the range. */
+  /** Returns whether the day is between {@code from} and {@code to}, both inclusive. */
   public boolean covers(LocalDate day) {
     return (from == null || !day.isBefore(from)) && (to == null || !day.isAfter(to));
   }

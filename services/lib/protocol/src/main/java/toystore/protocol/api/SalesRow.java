@@ -4,11 +4,12 @@ import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row of the report of sales. A cancellation counts on its own day, with its amount.
+ * A row of the sales report. A cancellation is counted on the day on which it was made, not on the
+ * day of the order, and with the amount that was actually refunded.
  *
- * @param day such as {@code 2027-01-08}; null in a report by product
- * @param sold the units that were ordered, including those that were cancelled later
- * @param net the revenue less the refunds, which can be negative
+ * @param day a date such as {@code 2027-01-08}; null in a report by product
+ * @param sold the number of units that were ordered, including units that were cancelled later
+ * @param net the revenue less the refunds. It can be negative
  */
 public record SalesRow(
     @Added @Nullable String day,

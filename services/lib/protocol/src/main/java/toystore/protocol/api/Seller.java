@@ -3,9 +3,10 @@ package toystore.protocol.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the seller wants money and times to be shown. A field is null if its setting is empty.
+ * The currency and the time zone in which the seller wants amounts and times to be shown. A field
+ * is null if the store's setting of the same name is empty.
  *
- * @param currency a code of ISO 4217
+ * @param currency an ISO 4217 currency code
  * @param zone the name of an IANA time zone
  */
 public record Seller(@Added @Nullable String currency, @Added @Nullable String zone) {}

@@ -4,10 +4,13 @@ import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The money that moved on one day under one label.
+ * The money that was taken and refunded on one day under one payment label, such as {@code cash} or
+ * {@code card}.
  *
- * @param paidBy null for all that the shop has moved
- * @param refunded negative under {@code owed} if more was paid out than became owed
+ * @param paidBy the payment label, or null for all money that the online shop has moved. The label
+ *     {@code owed} collects the refunds that staff have yet to pay to buyers
+ * @param refunded the sum of the refunds. Under the label {@code owed}, each {@link Payout} is
+ *     subtracted. So the value is negative if staff paid out more on that day than was newly owed
  * @param net the revenue less the refunds
  */
 public record Takings(

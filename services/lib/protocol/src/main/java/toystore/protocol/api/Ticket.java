@@ -9,19 +9,28 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One unit of an order.
+ * A ticket, which is one unit of an order. The fields {@code value}, {@code paidBy}, {@code
+ * shopTook} and {@code staffTook} are filled only when the store lists the tickets of an order or a
+ * checkout.
  *
- * @param code what the holder shows at the door. It is empty, and JSON leaves it out, in the list
- *     of an order that was read without its proof although a lost order may have had its number
- * @param unit the number of the unit in its order, from 1
- * @param name the product
- * @param admissions those that are not undone, oldest first
- * @param places only in the answer to an admission or its undo: the units that the ticket took of
- *     that pool, or 1
- * @param value only in a list: its price, less its part of the order's refunds
- * @param paidBy only in a list: the label of its checkout
- * @param shopTook only in a list: the part of the value that the shop has taken
- * @param staffTook only in a list: the part that staff have taken. Nobody has paid the rest
+ * <p>A restore can lose an order and give its number to a new order. If that may have happened to a
+ * number, the store lists the codes of the order's tickets only if the request contains the order's
+ * proof. Otherwise the buyer of the lost order could get somebody else's codes.
+ *
+ * @param code the secret code that the holder shows at the door. If the store withholds it, it is
+ *     empty, and is left out of the JSON
+ * @param unit the number of the ticket within its order, from 1
+ * @param name the name of the product
+ * @param admissions the admissions of this ticket that were not undone, oldest first
+ * @param places the number of people that the ticket admits at the door: the units that it took
+ *     from the door's pool, or 1 if the door is its product. It is filled only in the answer to an
+ *     admission or to the undo of an admission
+ * @param value the price of the ticket, less its part of the order's refunds
+ * @param paidBy the payment method of the ticket's checkout if the seller's staff took the money,
+ *     such as {@code cash}
+ * @param shopTook the part of the value that the buyer paid to the online shop
+ * @param staffTook the part of the value that the buyer paid to the seller's staff. Any value
+ *     beyond these two parts was free
  */
 public record Ticket(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) String code,
@@ -37,7 +46,10 @@ public record Ticket(
     @Added @Nullable Price staffTook) {
   public static final int MAX_PAGE = 1_000;
 
-  /** After this many admissions, undos and replacements, a ticket only allows an undo. */
+  /**
+   * The maximum number of admissions, undone admissions and code replacements of one ticket. Once
+   * it is reached, the store accepts only the undo of an admission for that ticket.
+   */
   public static final int MAX_CHANGES = 2_000;
 
   public Ticket {
@@ -45,34 +57,42 @@ public record Ticket(
     admissions = List.copyOf(admissions);
   }
 
-  /** This ticket for somebody who may mean another order. */
+  /**
+   * Returns a copy without the code, for a client that may be asking for a lost order with the same
+   * number.
+   */
   public Ticket withoutCode() {
     return new Ticket(
         "", orderNumber, unit, name, state, admissions, places, value, paidBy, shopTook, staffTook);
   }
 
-  /** This ticket of a list, with who has taken its value. */
+  /**
+   * Returns a copy with the parts of the ticket's value that the online shop and the seller's staff
+   * took.
+   */
   public Ticket takenBy(Price shop, Price staff) {
     return new Ticket(
         code, orderNumber, unit, name, state, admissions, places, value, paidBy, shop, staff);
   }
 
-  /** This ticket as a list shows it. */
+  /** Returns a copy with the value and the payment method, which a list of tickets shows. */
   public Ticket listed(Price worth, @Nullable String label) {
     return new Ticket(
         code, orderNumber, unit, name, state, admissions, places, worth, label, null, null);
   }
 
   /**
-   * The ticket has got its holder in.
+   * One admission of a ticket at a door.
    *
-   * @param at the pool, or the ticket's product if it took no units of a pool
-   * @param time by the leader's wall clock, as an RFC 3339 time in UTC
-   * @param by the name of the token or certificate, if the request had one
+   * @param at the door: the name of a pool, or of the ticket's product if the ticket took no units
+   *     from a pool
+   * @param time when the ticket was admitted by the leader's wall clock, as an RFC 3339 time in UTC
+   * @param by the name of the access token or certificate that made the request, or null if the
+   *     request had neither
    */
   public record Admission(String at, String time, @Added @Nullable String by) {}
 
-  /** A ticket stays valid when it is admitted. */
+  /** Whether a ticket is valid or cancelled. An admission does not change the state. */
   public enum State implements Coded {
     VALID,
     CANCELLED;

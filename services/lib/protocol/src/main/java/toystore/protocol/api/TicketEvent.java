@@ -3,12 +3,16 @@ package toystore.protocol.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data of the feed's events about a ticket. It never has a code.
+ * The content of a feed event about a ticket: an admission, the undo of an admission, or the
+ * replacement of the ticket's code. It never contains the secret code of the ticket.
  *
- * @param at the place of an admission or its undo
- * @param places the units that the ticket took of that pool, or 1
- * @param by the name of the token or certificate, if the request had one
- * @param proof that of the order; null from a node of an older release
+ * @param at the door of the admission or the undo: the name of a pool, or of the ticket's product.
+ *     Null for a replacement
+ * @param places the number of people that the ticket admits at that door: the units that it took
+ *     from the pool, or 1 if the door is its product. Null for a replacement
+ * @param by the name of the access token or certificate that made the request, or null if the
+ *     request had neither
+ * @param proof the proof of the ticket's order; null if a node of an older release has answered
  */
 public record TicketEvent(
     long orderNumber,
@@ -18,7 +22,7 @@ public record TicketEvent(
     @Added @Nullable String by,
     @Added @Nullable String proof)
     implements FeedEvent.Data {
-  /** This change with the proof of its order. */
+  /** Returns a copy of this event with the proof of its order. */
   public TicketEvent withProof(String text) {
     return new TicketEvent(orderNumber, unit, at, places, by, text);
   }

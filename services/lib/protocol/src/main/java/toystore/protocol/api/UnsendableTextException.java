@@ -1,6 +1,9 @@
 package toystore.protocol.api;
 
-/** A text would not arrive as it was given, so no request was sent. */
+/**
+ * Thrown if a string cannot be sent to the store unchanged, for example a header value that is not
+ * printable ASCII. No request was sent.
+ */
 public final class UnsendableTextException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 

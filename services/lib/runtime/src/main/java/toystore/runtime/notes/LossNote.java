@@ -15,8 +15,8 @@ import toystore.protocol.api.Added;
  *
  * @param place the target: the directory or bucket that contains the backups
  * @param moments the names of the restore points that contain data that the store lacks
- * @param sentence the warning for the operator. It says which sales are lost and where they are
- *     listed, and gives the two remedies: restoring the backup, or accepting the loss
+ * @param sentence the warning for the operator. It says which sales are lost, where they are
+ *     listed, and how to restore the backup or accept the loss
  * @param weighed whether toyctl has already decided if the store must stop selling because of this
  *     loss
  */

@@ -148,11 +148,9 @@ public record Rescues(StoreConfig config, Path data) {
 
   /**
    * Returns the command line that stops a store on a single host, backs it up, and then replaces it
-   * with another backup.
-   *
-   * @param place the options that select the target, which are appended to {@code backup create}
-   * @param moment the options that select the restore point, which are appended to {@code backup
-   *     restore}
+   * with another backup. The first argument contains the options of {@code backup create} that
+   * select the target. The second contains the options of {@code backup restore} that select the
+   * restore point.
    */
   public String saveAndRestore(String place, String moment) {
     return line(
