@@ -43,8 +43,11 @@ final class NodeFaults {
   private boolean ended;
 
   /**
-   * @param cut creates the fault that separates a node from all others
-   * @param untouchable the nodes without actions, because the console needs them
+   * Creates the fault controls for the given nodes.
+   *
+   * @param cut creates the fault that separates a node from all other nodes
+   * @param untouchable the nodes for which no action is offered, because the demo's console needs
+   *     them
    */
   NodeFaults(
       StoreProcesses processes,
@@ -89,9 +92,9 @@ final class NodeFaults {
   }
 
   /**
-   * Performs an action that {@link #state} offers for a node.
+   * Performs one of the actions that {@link #state} offers for a node.
    *
-   * @return what happened, in words
+   * @return a message for the user that describes what happened
    */
   synchronized String perform(String node, String action)
       throws ActionRefusedException, IOException, InterruptedException {
@@ -108,7 +111,8 @@ final class NodeFaults {
     }
     return switch (action) {
       case "kill" -> {
-        // A process that is paused or cut off can be killed, but must start without the fault.
+        // The node may be paused or cut off. Remove that fault too, so that the node restarts
+        // without it.
         processes.kill(List.of(node));
         heal(node, cutOff);
         paused.remove(node);

@@ -9,9 +9,10 @@ import java.util.Base64;
 import java.util.Set;
 
 /**
- * Decides whether a request may reach the demo. Other pages in the same browser can send requests
- * to local ports, also under a host name that they control. Such requests have another {@code Host}
- * or {@code Origin}. Only who knows the token may kill nodes.
+ * Decides whether an HTTP request may reach the demo. Other web pages in the user's browser can
+ * send requests to local ports, even under a host name that they control (DNS rebinding). The guard
+ * rejects these requests by their {@code Host} or {@code Origin} header. An action such as killing
+ * a node also requires a secret token.
  *
  * @param hosts the allowed values of the {@code Host} header
  * @param token the secret that the console sends with each action
@@ -28,7 +29,10 @@ record RequestGuard(Set<String> hosts, String token) {
         Base64.getUrlEncoder().withoutPadding().encodeToString(random));
   }
 
-  /** Throws an exception unless the request comes from a page of the demo or from no page. */
+  /**
+   * Throws unless the request is addressed to an allowed host, and either comes from one of the
+   * demo's own pages or has no {@code Origin} header.
+   */
   void checkPage(Headers headers) throws ActionRefusedException {
     String host = headers.getFirst("Host");
     String origin = headers.getFirst("Origin");
@@ -39,10 +43,10 @@ record RequestGuard(Set<String> hosts, String token) {
     }
   }
 
-  /** Throws an exception unless the request has the token. */
+  /** Throws unless the {@code Authorization} header of the request contains the token. */
   void checkToken(Headers headers) throws ActionRefusedException {
     String given = headers.getFirst("Authorization");
-    // The comparison takes the same time whichever characters differ.
+    // Compare in constant time, so that the response time reveals nothing about the token.
     if (given == null
         || !MessageDigest.isEqual(given.getBytes(UTF_8), (SCHEME + token).getBytes(UTF_8))) {
       throw new ActionRefusedException(403, "the token is missing or wrong");

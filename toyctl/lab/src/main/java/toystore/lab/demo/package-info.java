@@ -1,4 +1,7 @@
-/** An interactive throwaway store: its load, its console and the actions of the console. */
+/**
+ * An interactive demo on a temporary store. It generates load and serves a web console in which the
+ * user can kill, pause and cut off nodes.
+ */
 @NullMarked
 package toystore.lab.demo;
 

@@ -5,16 +5,24 @@ import java.util.stream.IntStream;
 import toystore.lab.evaluation.EvaluationPoint.Kind;
 
 /**
- * How the median latency of one measurement differs from that of another.
+ * The difference between the median latency of a measurement and that of a baseline measurement.
  *
- * @param ratio the one median divided by the other
- * @param clear whether each round has a difference in this direction, and of more than a tenth
+ * @param ratio the median of the measurement divided by the median of the baseline
+ * @param clear whether every round shows a difference of more than 10 %, in the same direction as
+ *     {@code ratio}
  */
 record Difference(double ratio, boolean clear) {
-  /** Two stores with the same settings also differ a little. */
+  /**
+   * The factor by which two medians must differ for the difference to be clear. Even two stores
+   * with the same settings differ a little.
+   */
   private static final double MARGIN = 1.1;
 
-  /** Compares round by round, because neighbours in time are equally warm. */
+  /**
+   * Compares the latency of {@code point} with that of {@code base} for one kind of request. Each
+   * round is compared with the same round of the baseline, because the JVMs were equally warmed up
+   * at that time.
+   */
   static Difference of(EvaluationPoint point, EvaluationPoint base, Kind kind) {
     double ratio = point.latency(kind).p50() / base.latency(kind).p50();
     return new Difference(

@@ -32,20 +32,24 @@ import toystore.toyctl.cluster.verify.Verifier;
 import toystore.toyctl.cluster.verify.VerifyReport;
 
 /**
- * Measures what clients of a store experience. Each client queries a random product, and buys it
- * with a probability p if it is in stock. At the end, it reads its orders again. The evaluation
- * measures each p with a cache in the front end, without a cache, and with a cache while order
- * replicas crash.
+ * Measures the latencies and errors that the clients of a store experience. Each client repeatedly
+ * queries a random product and, if it is in stock, buys it with a probability p. At the end, the
+ * client reads its orders again. The evaluation measures each value of p in three scenarios: with a
+ * cache in the front end, without a cache, and with a cache while order replicas crash.
  *
- * <p>A JVM gets faster for minutes, and a restarted one is slow again. So each scenario has a store
- * of its own. The stores run side by side, and take turns of the same length.
+ * <p>A JVM keeps getting faster for minutes after its start, and a restart makes it slow again.
+ * Therefore each scenario has its own store. The three stores run side by side, and the clients use
+ * them alternately, for equally long periods.
  */
 public final class Evaluation {
   private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(60);
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration VERIFY_TIMEOUT = Duration.ofSeconds(60);
 
-  /** Even, so that each measurement runs as often early in a round as late. */
+  /**
+   * The number of rounds into which each measurement is split. Every second round runs the
+   * measurements in reverse order. The number is even, so that both orders occur equally often.
+   */
   private static final int ROUNDS = 4;
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
@@ -58,11 +62,12 @@ public final class Evaluation {
   private final List<String> findings = new ArrayList<>();
 
   /**
-   * What an evaluation measures.
+   * The parameters of an evaluation.
    *
-   * @param store the store, without settings of its own
-   * @param probabilities the values of p, each from 0 to 1
-   * @param duration how long the clients run for each measurement
+   * @param store the plan from which each scenario's store is started. The evaluation replaces its
+   *     catalog and its setting overrides
+   * @param probabilities the purchase probabilities to measure, each from 0 to 1
+   * @param duration how long the clients run for each measurement, in all rounds together
    * @param warmUp how long the clients use each store before the first measurement
    */
   public record Plan(
@@ -87,10 +92,11 @@ public final class Evaluation {
   }
 
   /**
-   * Runs the evaluation on three throwaway stores.
+   * Runs the evaluation on three temporary stores, one for each scenario.
    *
-   * @param ownerTime see {@link ThrowawayStore#start(ThrowawayStorePlan, Distribution, Duration)}
-   * @param progress receives a line for each measurement
+   * @param ownerTime how long the evaluation may take to close its stores once this process begins
+   *     to shut down; see {@link ThrowawayStore#start(ThrowawayStorePlan, Distribution, Duration)}
+   * @param progress receives a line of text for each phase and each measurement
    */
   public static EvaluationReport run(
       Plan plan, Distribution distribution, Duration ownerTime, Consumer<String> progress)
@@ -133,7 +139,10 @@ public final class Evaluation {
     return ThrowawayStore.start(store, distribution, ownerTime);
   }
 
-  /** All steps in each round, and every second round backwards, so that a steady drift cancels. */
+  /**
+   * Returns the steps repeated once for each round, in reverse order in every second round. A
+   * steady change of speed over time then affects all steps equally.
+   */
   static <T> List<T> inTurns(List<T> steps) {
     return IntStream.range(0, ROUNDS)
         .boxed()
@@ -141,7 +150,10 @@ public final class Evaluation {
         .toList();
   }
 
-  /** The first requests of a process are slow, because its code is not compiled yet. */
+  /**
+   * Puts load on each store before the measurements. The first requests of a JVM are slow, because
+   * the JIT compiler has not compiled its code yet.
+   */
   private void warmUp(List<ThrowawayStore> stores) throws InterruptedException {
     progress.accept("warming up the stores");
     for (ThrowawayStore store : inTurns(stores)) {
@@ -188,7 +200,10 @@ public final class Evaluation {
     return plan.duration().dividedBy(ROUNDS);
   }
 
-  /** Runs the clients for at least the length of a round, and until they may end. */
+  /**
+   * Runs the clients for one round and adds the results to the measurement. The clients continue
+   * beyond the length of a round until {@code mayEnd} is true.
+   */
   private void runRound(
       ThrowawayStore store,
       Measurement measurement,
@@ -207,9 +222,9 @@ public final class Evaluation {
   }
 
   /**
-   * Kills and restarts one replica. The clients go on at least until the others have a leader. They
-   * do not wait for the restart, because more requests would make this store warmer than the
-   * others.
+   * Runs one round during which an order replica is killed and restarted. The clients continue at
+   * least until the remaining replicas have a leader. They do not continue until the restart is
+   * complete, because the additional requests would warm up this store more than the other two.
    */
   private void runRoundWithCrash(ThrowawayStore store, Measurement measurement)
       throws IOException, InterruptedException {
@@ -240,8 +255,9 @@ public final class Evaluation {
   }
 
   /**
-   * Kills the leader in every second round, and otherwise a follower. Waits for a quarter of the
-   * round and for its first purchase before that, and for a leader afterwards.
+   * Kills an order replica: the leader in every second round, and otherwise a follower. Before the
+   * kill, waits until a quarter of the round has passed and, if the clients buy at all, until they
+   * have placed an order. After the kill, waits until the remaining replicas have a leader.
    */
   private KilledReplica kill(
       ThrowawayStore store, Measurement measurement, LoadStatistics statistics, int follower)

@@ -7,12 +7,14 @@ import java.util.stream.Collectors;
 import toystore.lab.load.LoadReport;
 
 /**
- * One measurement.
+ * The result of measuring one scenario with one purchase probability. A measurement consists of
+ * several rounds.
  *
  * @param probability the probability that a client buys a product that it found in stock
- * @param crashes the replicas that were killed during the measurement, in this order
- * @param hitRate the share of the product queries that the cache answered, from 0 to 1
- * @param roundsMs the latencies of each round; {@code load} has those of all rounds together
+ * @param crashes the replicas that were killed during the measurement, in the order of the kills
+ * @param hitRate the fraction of the product queries that the cache answered, from 0 to 1
+ * @param roundsMs the latencies of each single round. The latencies of all rounds together are in
+ *     {@code load}
  */
 public record EvaluationPoint(
     Scenario scenario,
@@ -55,7 +57,10 @@ public record EvaluationPoint(
     };
   }
 
-  /** The median of one round, or NaN if it had no such requests. */
+  /**
+   * Returns the median latency of this kind of request in one round, in milliseconds, or NaN if the
+   * round had no request of this kind.
+   */
   double median(int round, Kind kind) {
     LoadReport.Latency latency = latency(roundsMs.get(round), kind);
     return latency.count() > 0 ? latency.p50() : Double.NaN;
@@ -65,7 +70,10 @@ public record EvaluationPoint(
     return crashes.stream().map(KilledReplica::inWords).collect(Collectors.joining(", "));
   }
 
-  /** The medians of the rounds that had such requests. */
+  /**
+   * Returns statistics over the median latencies of the single rounds. Rounds without a request of
+   * this kind are left out.
+   */
   DoubleSummaryStatistics medians(Kind kind) {
     return roundsMs.stream()
         .map(round -> latency(round, kind))

@@ -19,8 +19,10 @@ import toystore.toyctl.cluster.TextTable;
  * The result of {@code toyctl evaluate}.
  *
  * @param seed the seed of all random choices
- * @param seconds the planned length of each measurement; each point has its true one
- * @param findings the errors of clients, and the differences between replicas or to the stock
+ * @param seconds the planned duration of each measurement. Each entry of {@code points} contains
+ *     its actual duration
+ * @param findings the errors that clients saw, and any mismatches that the final check found
+ *     between the replicas or between the orders and the stock
  */
 public record EvaluationReport(
     long seed,
@@ -42,7 +44,7 @@ public record EvaluationReport(
     findings = List.copyOf(findings);
   }
 
-  /** Whether no client saw an error, and all replicas were equal at the end. */
+  /** Returns whether no client saw an error and the final check found no mismatch. */
   public boolean holds() {
     return findings.isEmpty() && points.stream().allMatch(point -> point.load().clean());
   }
@@ -79,7 +81,10 @@ public record EvaluationReport(
         .orElse(null);
   }
 
-  /** A latency with two decimal places, as a number, so that its column is aligned to the right. */
+  /**
+   * Rounds a latency to two decimal places. The result is a number rather than a string, because a
+   * table aligns numbers to the right.
+   */
   private static @Nullable Number millis(@Nullable Double value) {
     return value == null ? null : BigDecimal.valueOf(Math.round(value * 100), 2);
   }
@@ -94,7 +99,7 @@ public record EvaluationReport(
     return ms == null || ms.isInfinite() ? "" : String.format(Locale.ROOT, "%.3f", ms);
   }
 
-  /** The measurements as comma-separated values, one line for each kind of request. */
+  /** Returns the results as CSV, with one line for each measurement and kind of request. */
   public String csv() {
     StringBuilder csv = new StringBuilder(CSV_HEADER);
     for (EvaluationPoint point : points) {
@@ -180,7 +185,11 @@ public record EvaluationReport(
         .formatted(helps ? "Yes" : "Not clearly", String.join("; ", effects));
   }
 
-  /** A crash while nobody buys proves nothing, because product queries need no order replica. */
+  /**
+   * Returns a summary of whether the clients noticed the crashes. It counts only crashes that
+   * happened during purchases. Product queries need no order replica, so they cannot show the
+   * effect of a crash.
+   */
   private String effectOfCrashes() {
     List<EvaluationPoint> crashed = pointsOf(Scenario.CRASHES);
     List<KilledReplica> crashes =
@@ -214,7 +223,7 @@ public record EvaluationReport(
         .findFirst();
   }
 
-  /** The report as an HTML page. */
+  /** Returns the report as an HTML page. */
   public ReportPage page() {
     List<Section> sections = new ArrayList<>();
     for (Kind kind : Kind.values()) {

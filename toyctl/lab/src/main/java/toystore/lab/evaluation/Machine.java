@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 /**
  * The machine on which an evaluation ran.
  *
- * @param processor the name of the processor, or its architecture if the system does not tell the
- *     name
+ * @param processor the model name of the processor, or its architecture if the operating system
+ *     does not report the name
  * @param memoryMb the physical memory in megabytes
  */
 public record Machine(String processor, int cores, long memoryMb, String system, String java) {
@@ -41,7 +41,7 @@ public record Machine(String processor, int cores, long memoryMb, String system,
           .findFirst()
           .orElse(architecture);
     } catch (IOException _) {
-      // Only Linux has this file.
+      // Only Linux has /proc/cpuinfo.
       return architecture;
     }
   }

@@ -11,7 +11,10 @@ import toystore.lab.load.LoadStatistics;
 import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 
-/** Adds up the rounds of one scenario with one purchase probability. */
+/**
+ * Accumulates the results of the rounds in which an evaluation measures one scenario with one
+ * purchase probability.
+ */
 final class Measurement {
   private static final Duration METRICS_TIMEOUT = Duration.ofSeconds(30);
 
@@ -29,7 +32,9 @@ final class Measurement {
     this.probability = probability;
   }
 
-  /** How many product reads the caches of a store have answered, and how many they passed on. */
+  /**
+   * The cache hits and cache misses that the store's first front end has counted for product reads.
+   */
   record CacheReads(long hits, long misses) {
     static CacheReads of(StoreConfig store) throws IOException, InterruptedException {
       try (ApiHttpClient http = new ApiHttpClient()) {

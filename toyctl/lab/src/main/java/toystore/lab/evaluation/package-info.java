@@ -1,4 +1,7 @@
-/** Measures the latency of each kind of request, with and without the cache and with crashes. */
+/**
+ * Measures the latency of each kind of request with the cache, without the cache, and while
+ * replicas crash.
+ */
 @NullMarked
 package toystore.lab.evaluation;
 

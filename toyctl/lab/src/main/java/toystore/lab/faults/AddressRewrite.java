@@ -3,9 +3,11 @@ package toystore.lab.faults;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 /**
- * Replaces an address in the transmitted bytes with another address of the same length, so that
- * lengths in the message stay correct. It is sufficient to search each chunk separately, because a
- * node sends a short message in one piece.
+ * Replaces a network address in the bytes that a proxy forwards. The replacement has the same
+ * length, so that the length fields of the message stay correct.
+ *
+ * <p>Each chunk of bytes is searched separately. That is sufficient, because a node sends a short
+ * message all at once, so the address is not split between two chunks.
  */
 record AddressRewrite(String from, String to) {
   static final AddressRewrite NONE = new AddressRewrite("", "");
@@ -16,7 +18,7 @@ record AddressRewrite(String from, String to) {
     }
   }
 
-  /** Replaces every occurrence of the address in the given array. */
+  /** Replaces every occurrence of {@code from} with {@code to} in the given array. */
   void apply(byte[] chunk) {
     if (from.isEmpty()) {
       return;

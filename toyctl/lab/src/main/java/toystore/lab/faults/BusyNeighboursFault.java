@@ -10,16 +10,18 @@ import toystore.internal.time.Deadline;
 import toystore.toyctl.cluster.process.DetachedProcess;
 
 /**
- * Runs endless loops beside the store, like the programs of other people on a rented machine. The
- * loops have the same priority as the nodes. They end with this process, even if it is killed.
+ * Runs busy loops in separate processes that compete with the store for the CPU, like the programs
+ * of other tenants on a shared machine. The loops have the same priority as the nodes. They end
+ * when this JVM ends, even if it is killed.
  */
 public final class BusyNeighboursFault implements Fault {
-  /** The usual load, which is 30 loops on two cores. */
+  /** The default number of busy loops for each core, which gives 30 loops on two cores. */
   public static final int PER_CORE = 15;
 
   /**
-   * The shell ends its loop when its input ends, which the kernel ensures if this process dies. The
-   * loop ends by itself if the shell dies.
+   * A shell script that runs one busy loop in the background. The shell kills the loop when its
+   * standard input is closed, which the kernel also does if this JVM dies. If the shell itself
+   * dies, the loop notices that and ends.
    */
   private static final String SCRIPT =
       "while kill -0 $$; do :; done & read -r line; kill -9 $!; wait";
@@ -35,8 +37,9 @@ public final class BusyNeighboursFault implements Fault {
 
   @Override
   public void inject() throws IOException {
-    // Linux can share the cores equally between sessions. Each node has a session of its own, so
-    // each loop needs one too; otherwise all loops together would get the share of one node.
+    // Linux can divide CPU time equally between process sessions (autogroup scheduling). Each node
+    // runs in its own session, so each loop needs its own session too. Otherwise all loops together
+    // would get only as much CPU time as one node.
     List<String> command = new ArrayList<>(DetachedProcess.detachPrefix());
     command.addAll(List.of("/bin/sh", "-c", SCRIPT, "busy-neighbour"));
     for (int i = 0; i < count; i++) {

@@ -33,8 +33,8 @@ public record DiskFault(StoreProcesses processes, String node, DiskFaultShim lib
   public record SlowSyncs(Duration delay) implements Kind {}
 
   /**
-   * The process is killed in the middle of the write with the given number. The next write has
-   * number 1.
+   * The process is killed in the middle of a write. {@code number} selects the write, where 1 is
+   * the first write after the fault is injected.
    */
   public record KilledAtWrite(int number) implements Kind {}
 

@@ -10,14 +10,17 @@ import java.nio.file.StandardOpenOption;
 import java.util.Map;
 
 /**
- * A shared library ({@code disk.c}) that makes the disk of one process fail. The library intercepts
- * the calls with which the process writes or syncs files below one directory. A C compiler is
- * needed, but neither a kernel module nor special privileges.
+ * Controls a shared library ({@code disk.c}) that makes the disk of one process fail. The library
+ * intercepts the calls with which the process writes or syncs files below one directory. It needs a
+ * C compiler, but neither a kernel module nor special privileges.
  *
- * <p>These calls suffice, because no node writes through mapped memory.
+ * <p>Intercepting these calls is sufficient, because no node writes to a memory-mapped file.
  */
 public final class DiskFaultShim {
-  /** The fields of the control file, in the order in which {@code disk.c} declares them. */
+  /**
+   * The fields of the control file, in the order in which {@code disk.c} declares them. This class
+   * and the library both map that file into memory and communicate through it.
+   */
   enum Field {
     ARMED(0),
     WRITE_ERRNO(1),
@@ -49,7 +52,7 @@ public final class DiskFaultShim {
     this.control = control;
   }
 
-  /** Whether this machine can compile and load the library. */
+  /** Returns whether this machine can compile and load the library. */
   public static boolean isSupported() {
     return PreloadedLibrary.isSupported();
   }
@@ -83,7 +86,7 @@ public final class DiskFaultShim {
     }
   }
 
-  /** The environment variables that the process needs to load the library. */
+  /** Returns the environment variables that the process needs to load the library. */
   public Map<String, String> environment() {
     return Map.of(
         "LD_PRELOAD", library.toAbsolutePath().toString(),
@@ -97,7 +100,7 @@ public final class DiskFaultShim {
     put(Field.ARMED, 1);
   }
 
-  /** Ends all faults, so that they no longer affect writes and syncs. */
+  /** Ends all faults. The recording of writes, if it is on, continues. */
   void disarm() {
     for (Field field : Field.values()) {
       if (field != Field.RECORDS_WRITES) {
@@ -106,7 +109,7 @@ public final class DiskFaultShim {
     }
   }
 
-  /** Begins to record all writes, also while no faults are active. */
+  /** Makes the library record every write from this call on, even while no fault is active. */
   RecordedWrites recordWrites() throws IOException {
     Path file = controlFile.resolveSibling(controlFile.getFileName() + ".writes");
     if (!Files.exists(file)) {

@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Makes the syncs of a node fail, and drops the pages that these syncs should have written. Like
- * Linux after a real write error, the file system still returns these pages, and later syncs
- * succeed without writing them. They are lost when the node loses power ({@link PowerLossFault}),
- * unless the node has written them again.
+ * Makes the fsync calls of a node fail, and drops the pages that these calls should have written to
+ * the disk. This imitates Linux after a real write error: reads still return the dropped pages from
+ * memory, and later fsync calls succeed without writing them. The pages are lost when the node
+ * loses power ({@link PowerLossFault}), unless the node has written them again.
  */
 public record DroppedSyncFault(
     StoreProcesses processes, String node, DiskFaultShim library, LoopDisk disk) implements Fault {
@@ -16,7 +16,10 @@ public record DroppedSyncFault(
     new DiskFault(processes, node, library, new DiskFault.FailedSyncs()).inject();
   }
 
-  /** Starts the node again, which must have halted because of the failed sync. */
+  /**
+   * Drops the unsynced pages and restarts the node. The node is expected to have halted because of
+   * the failed fsync.
+   */
   @Override
   public void heal() throws IOException, InterruptedException {
     processes.kill(List.of(node));

@@ -51,7 +51,7 @@ final class ExternalProgram {
     }
   }
 
-  /** Whether the program is installed. */
+  /** Returns whether the program is installed. */
   static boolean exists(String program) {
     String path = System.getenv("PATH");
     return Stream.concat(

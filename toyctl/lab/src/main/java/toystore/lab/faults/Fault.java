@@ -13,12 +13,15 @@ public sealed interface Fault
         FullDiskFault,
         PowerLossFault,
         ResourceLimitFault {
-  /** Injects the fault. If this method fails after some steps, {@link #heal} undoes these steps. */
+  /**
+   * Injects the fault. If this method fails partway, {@link #heal} undoes the steps that it
+   * completed.
+   */
   void inject() throws IOException, InterruptedException;
 
   /** Heals the fault and waits until all affected nodes serve again. */
   void heal() throws IOException, InterruptedException;
 
-  /** A description for the timeline, for example "order-3 is killed". */
+  /** Returns a description for the timeline of an experiment, for example "order-3 is killed". */
   String description();
 }

@@ -15,20 +15,23 @@ import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
 
 /**
- * A network of TCP proxies between the nodes of a store on one host. An experiment can set the
- * conditions of each direction between two nodes. Each ordered pair of nodes has a loopback
- * address, 127.FROM.TO.9, at which the node FROM reaches the node TO through a proxy. {@link
- * #addressesFor} returns the addresses that the settings of a node must contain. A store can have
- * at most nine nodes.
+ * A network of TCP proxies between the nodes of a store on one host. An experiment can cut, delay
+ * or disturb the traffic in each direction between two nodes. Each ordered pair of nodes has its
+ * own loopback address, 127.FROM.TO.9, at which the node number FROM reaches the node number TO
+ * through a proxy. {@link #addressesFor} returns the addresses that the settings of a node must
+ * contain. A store can have at most nine nodes.
  *
- * <p>A Mac has only the address 127.0.0.1. There each pair has its own port offset instead, which
- * other programs could be using.
+ * <p>On macOS, the only loopback address is 127.0.0.1. There, each pair of nodes gets its own port
+ * offset instead of its own address. Other programs may already be using the resulting ports.
  *
- * <p>The proxies see all connections because a node reaches its peers only at the addresses in its
- * own settings.
+ * <p>All connections between nodes pass through the proxies, because a node reaches its peers only
+ * at the addresses in its own settings.
  */
 public final class FaultyNetwork implements AutoCloseable {
-  /** With one digit for each node, all addresses have the same length. */
+  /**
+   * The largest number of nodes. Each node's number is then a single digit, so all proxy addresses
+   * have the same length, as {@link AddressRewrite} requires.
+   */
   private static final int MAX_NODES = 9;
 
   private final StoreConfig config;
@@ -100,7 +103,7 @@ public final class FaultyNetwork implements AutoCloseable {
     }
   }
 
-  /** Whether the first node opens connections to the second node. */
+  /** Returns whether the node {@code from} ever opens connections to the node {@code to}. */
   private static boolean connects(Node from, Node to) {
     return !from.equals(to) && (to.role() != Role.FRONTEND || from.role() == Role.CATALOG);
   }
@@ -117,9 +120,11 @@ public final class FaultyNetwork implements AutoCloseable {
   }
 
   /**
-   * A front end sends its own address to the catalog, and the catalog sends invalidations to this
-   * address. The rewrite replaces the address of the front end with the address of the proxy, which
-   * has the same length.
+   * Returns the address replacement for the bytes that {@code from} sends to {@code to}. Only the
+   * traffic from a front end to the catalog needs one. A front end sends its own address to the
+   * catalog, and the catalog sends cache invalidations to that address. The rewrite substitutes the
+   * address of a proxy, which has the same length, so that the invalidations also pass through a
+   * proxy.
    */
   private AddressRewrite addressRewrite(Node from, Node to) {
     if (from.role() != Role.FRONTEND || to.role() != Role.CATALOG) {
@@ -134,7 +139,10 @@ public final class FaultyNetwork implements AutoCloseable {
     return config.nodes().indexOf(node) + 1;
   }
 
-  /** The second node, at the address at which the first one reaches it. */
+  /**
+   * Returns a copy of the node {@code to} that has the address of the proxy through which {@code
+   * from} reaches it.
+   */
   private Node proxy(Node from, Node to) {
     if (ownAddresses) {
       String host = "127." + number(from) + "." + number(to) + ".9";
@@ -157,7 +165,7 @@ public final class FaultyNetwork implements AutoCloseable {
     return direction;
   }
 
-  /** All nodes, with the addresses at which the given node reaches the other nodes. */
+  /** Returns all nodes, each with the address at which the given node must contact it. */
   public List<Node> addressesFor(String node) {
     Node self = config.node(node);
     return config.nodes().stream()
@@ -190,8 +198,8 @@ public final class FaultyNetwork implements AutoCloseable {
     for (FaultyProxy proxy : proxies) {
       proxy.close();
     }
-    // This call wakes the threads that wait until a direction is no longer cut. The threads end,
-    // because their connections are closed.
+    // Wake the proxy threads that are waiting for a cut to end. They then terminate, because their
+    // connections are closed.
     restore();
   }
 }

@@ -8,14 +8,20 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A TCP proxy between one node and one port of another node. The proxy applies the conditions of
- * both directions to all connections. The proxy closes a connection only after one of the nodes has
- * closed it. If the proxy drops all data that flow to a node, it also hides from this node that the
- * connection was closed.
+ * A TCP proxy between one node and one port of another node. It applies the {@link LinkConditions}
+ * of both directions to all its connections. It closes a connection only after one of the two nodes
+ * has closed it. While the direction towards a node is cut, that node also does not learn that its
+ * peer has closed the connection.
  *
- * <p>Proxies need no root, but a refused connection appears as a reset. On Ratis, a contested first
- * election can spread the proxy addresses of one member to the others. A cut of that member then
- * separates them too.
+ * <p>Proxies need no root privileges, but they have two limitations:
+ *
+ * <ul>
+ *   <li>If the target refuses a connection, the connecting node sees a reset instead of a refusal.
+ *   <li>Each member of a group has different proxy addresses for its peers. With the Raft engine
+ *       Apache Ratis, the other members can adopt the addresses of one member if several candidates
+ *       compete in the first election. Cutting off that member then also separates the other
+ *       members from each other.
+ * </ul>
  */
 final class FaultyProxy implements AutoCloseable {
   private static final int BACKLOG = 256;
@@ -70,7 +76,8 @@ final class FaultyProxy implements AutoCloseable {
         Thread.ofVirtual().name("proxy connection").start(connection);
       } catch (IOException e) {
         if (!closed) {
-          // A possible reason is that no file descriptor is left. The connecting node has to wait.
+          // For example, this process may have run out of file descriptors. The connecting node
+          // then waits until a later accept succeeds.
           System.getLogger(FaultyProxy.class.getName())
               .log(System.Logger.Level.WARNING, "cannot accept a connection", e);
         }

@@ -5,10 +5,11 @@ import java.time.Duration;
 /**
  * The conditions in one direction of the network between two nodes.
  *
- * @param cut whether no bytes arrive; the sender sees no error, and the bytes wait until the
- *     direction is no longer cut, as if TCP retransmitted them
- * @param delay the delay of every byte. In a direction that is cut, the time for which the waiting
- *     bytes still wait after the cut has ended, while other connections already work
+ * @param cut whether the direction is blocked. The sender sees no error. Its bytes are held back
+ *     until the cut ends, as if TCP retransmitted them
+ * @param delay the delay of every byte. If {@code cut} is true, this is instead how long the
+ *     held-back bytes keep waiting after the cut has ended, while other connections already work
+ *     again
  * @param jitter the largest random additional delay of a chunk of bytes; chunks still arrive in
  *     order
  * @param loss the probability that a chunk is lost; a lost chunk arrives 200 ms later, like a
@@ -27,7 +28,10 @@ public record LinkConditions(boolean cut, Duration delay, Duration jitter, doubl
     }
   }
 
-  /** A cut after which TCP needs this time for its next retransmission. */
+  /**
+   * Returns a cut whose held-back bytes are delivered only {@code extraDelay} after the cut has
+   * ended. This simulates the time until TCP's next retransmission.
+   */
   public static LinkConditions cutAndLate(Duration late) {
     return new LinkConditions(true, late, Duration.ZERO, 0);
   }
@@ -40,14 +44,17 @@ public record LinkConditions(boolean cut, Duration delay, Duration jitter, doubl
     return new LinkConditions(false, Duration.ZERO, Duration.ZERO, loss);
   }
 
-  /** A semicolon and how long messages still wait after a cut, or nothing. */
+  /**
+   * Returns a suffix for the description of a cut that says how long messages keep waiting after
+   * the cut ends. Returns an empty string if they do not wait.
+   */
   String afterCut() {
     return delay.isZero()
         ? ""
         : "; waiting messages arrive " + delay.toMillis() + " ms after the cut ends";
   }
 
-  /** The conditions in words, for example "cut", or "delayed by 50 to 80 ms". */
+  /** Describes the conditions, for example as "cut" or "delayed by 50 to 80 ms". */
   String inWords() {
     if (cut) {
       return "cut" + afterCut();

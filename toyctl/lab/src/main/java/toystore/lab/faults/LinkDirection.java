@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.Random;
 
 /**
- * One direction of the network between two nodes, from A to B. The conditions of the direction
- * apply to all bytes from A to B, no matter which node opened the connection. A network that loses
- * requests from A to B also loses responses from A to B.
+ * One direction of the network between two nodes, from A to B. Its conditions apply to all bytes
+ * from A to B, no matter which node opened the connection. So they affect both A's requests to B
+ * and A's responses to B, as in a real network.
  */
 final class LinkDirection {
   /** The shortest time after which Linux retransmits unacknowledged data. */
@@ -17,8 +17,12 @@ final class LinkDirection {
   private LinkConditions conditions = LinkConditions.NORMAL;
 
   /**
-   * @param withinGroup whether A and B are members of one group. Their bytes are never late after a
-   *     cut, so that a lost leader leads again before the late messages reach it
+   * Creates a direction with normal conditions.
+   *
+   * @param withinGroup whether A and B are replicas of the same group. If so, bytes that a cut has
+   *     held back are delivered as soon as the cut ends, without the extra delay in {@link
+   *     LinkConditions}. A leader that was cut off can thus become the leader again before the
+   *     delayed messages from nodes outside its group reach it
    */
   LinkDirection(long seed, boolean withinGroup) {
     this.random = new Random(seed);
@@ -30,7 +34,7 @@ final class LinkDirection {
     notifyAll();
   }
 
-  /** Draws the random delay of a chunk that is sent now. */
+  /** Returns a random delay for the next chunk of bytes, according to the current conditions. */
   synchronized long drawDelayNanos() {
     long nanos = conditions.cut() ? 0 : conditions.delay().toNanos();
     long jitter = conditions.jitter().toNanos();
@@ -46,7 +50,8 @@ final class LinkDirection {
   /**
    * Waits until the direction is not cut.
    *
-   * @return how much longer the bytes must wait that were sent during the cut
+   * @return the extra delay that the caller must still apply to bytes that the cut has held back,
+   *     or zero if the direction was not cut
    */
   synchronized Duration awaitOpen() throws InterruptedException {
     Duration late = Duration.ZERO;

@@ -31,7 +31,10 @@ public final class LoopDisk {
   private final List<DroppedPages> droppedPages = new ArrayList<>();
   private UnsyncedPages unsynced = UnsyncedPages.NONE;
 
-  /** Pages that a failed sync has dropped, and the later writes. */
+  /**
+   * The pages that a failed fsync has dropped, together with the writes made since then. A page
+   * that was written again is not lost.
+   */
   private record DroppedPages(UnsyncedPages pages, RecordedWrites writes) {}
 
   private LoopDisk(Path image, Path mountPoint) {
@@ -40,7 +43,7 @@ public final class LoopDisk {
   }
 
   /**
-   * Whether this machine can mount an image file. This method tries to mount an image file, because
+   * Returns whether this machine can mount an image file. This method tries a real mount, because
    * some containers do not allow mounts even for root.
    */
   public static boolean isSupported(Path temporary) throws IOException, InterruptedException {
@@ -87,7 +90,7 @@ public final class LoopDisk {
     return mountPoint.resolve("ballast");
   }
 
-  /** Uses all free space of the file system. */
+  /** Fills all free space of the file system with one large file. */
   public void fill() throws IOException, InterruptedException {
     long left = Files.getFileStore(mountPoint).getUsableSpace();
     if (left > MEBIBYTE) {
@@ -114,8 +117,9 @@ public final class LoopDisk {
   /** Frees the space that {@link #fill} used. */
   public void free() throws IOException {
     if (Files.exists(filler())) {
-      // A deletion frees nothing while a starting child process has the file open, or before the
-      // file system has committed it.
+      // Truncate and sync the file first, which frees its space at once. A deletion frees the space
+      // only after the file system has committed it, and only when no process has the file open. A
+      // child process that is just starting may still have it open.
       try (FileChannel file = FileChannel.open(filler(), StandardOpenOption.WRITE)) {
         file.truncate(0).force(true);
       }
@@ -124,8 +128,8 @@ public final class LoopDisk {
   }
 
   /**
-   * Copies the current content of the image file, without data that exist only in memory. Also
-   * notes these data.
+   * Copies the image file, which lacks the data that exist only in the page cache. Also finds these
+   * unsynced pages and keeps them in {@code unsynced}.
    */
   void takeSnapshot() throws IOException, InterruptedException {
     ExternalProgram.run("cp", "--sparse=always", image.toString(), snapshot().toString());
@@ -149,8 +153,8 @@ public final class LoopDisk {
    * Replaces the image file with the copy from {@link #takeSnapshot}. No process may have open
    * files on the file system.
    *
-   * @param random chooses a part of the data that existed only in memory, which is restored too,
-   *     because a disk writes pages in any order; null to restore none of them
+   * @param random chooses some of the unsynced pages, which survive as well, because a real disk
+   *     writes pages in any order. If null, all unsynced pages are lost
    */
   void restoreSnapshot(@Nullable Random random) throws IOException, InterruptedException {
     unmount();
@@ -167,10 +171,12 @@ public final class LoopDisk {
   }
 
   /**
-   * Drops the data that exist only in memory: the disk will never contain them, although processes
-   * still read them. No process may be writing to the file system.
+   * Marks all pages that exist only in the page cache as dropped. Processes can still read these
+   * pages, but the next simulated power loss discards them. No process may be writing to the file
+   * system during this call.
    *
-   * @param writes the writes from now on, which also write dropped pages again
+   * @param writes the record of all writes after this call. A dropped page that is written again is
+   *     not discarded
    */
   void dropUnsyncedPages(RecordedWrites writes) throws IOException, InterruptedException {
     takeSnapshot();

@@ -21,7 +21,10 @@ public record NetworkFault(
     directions = List.copyOf(directions);
   }
 
-  /** Affects all bytes between the node and the other nodes, in both directions. */
+  /**
+   * Returns a fault that affects all bytes between the node and the other nodes, in both
+   * directions.
+   */
   public static NetworkFault bothWays(
       FaultyNetwork network, String node, List<String> others, LinkConditions conditions) {
     return new NetworkFault(
@@ -36,7 +39,8 @@ public record NetworkFault(
   }
 
   /**
-   * Affects the bytes from the node to the other nodes. Bytes from the other nodes still arrive.
+   * Returns a fault that affects the bytes from the node to the other nodes. Bytes from the other
+   * nodes still arrive.
    */
   public static NetworkFault outgoing(
       FaultyNetwork network, String node, List<String> others, LinkConditions conditions) {
@@ -47,7 +51,10 @@ public record NetworkFault(
         conditions);
   }
 
-  /** Affects the bytes from the other nodes to the node. Bytes from the node still arrive. */
+  /**
+   * Returns a fault that affects the bytes from the other nodes to the node. Bytes from the node
+   * still arrive.
+   */
   public static NetworkFault incoming(
       FaultyNetwork network, String node, List<String> others, LinkConditions conditions) {
     return new NetworkFault(

@@ -2,11 +2,11 @@ package toystore.lab.faults;
 
 import java.util.List;
 
-/** Lists node names in a sentence. */
+/** Formats a list of node names for use in a sentence. */
 final class NodeNames {
   private NodeNames() {}
 
-  /** The names as words, for example "a", "a and b", or "a, b and c". */
+  /** Joins the names, for example as "a", "a and b", or "a, b and c". */
   static String inWords(List<String> names) {
     return switch (names.size()) {
       case 0 -> "nothing";

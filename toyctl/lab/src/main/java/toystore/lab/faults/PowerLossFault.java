@@ -8,9 +8,9 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Simulates that several nodes lose power at the same moment. The processes of these nodes end, and
- * any part of the writes that were not synced is lost. After a {@link KillFault}, such writes are
- * not lost, because they are in the page cache of the kernel.
+ * Simulates a power loss of several nodes at the same time. The processes of these nodes end, and
+ * some or all of their unsynced writes are lost. A {@link KillFault}, in contrast, loses no
+ * unsynced writes, because they stay in the page cache of the kernel.
  */
 public final class PowerLossFault implements Fault {
   private final StoreProcesses processes;
@@ -25,10 +25,10 @@ public final class PowerLossFault implements Fault {
   }
 
   /**
-   * A power loss after which each disk contains a part of the unsynced data.
+   * Returns a power loss that a random subset of the unsynced pages survives.
    *
    * @param disks the disk of each node that loses power
-   * @param random chooses this part
+   * @param random chooses the surviving pages
    */
   public static PowerLossFault keepingSome(
       StoreProcesses processes, Map<String, LoopDisk> disks, Random random) {
@@ -36,7 +36,8 @@ public final class PowerLossFault implements Fault {
   }
 
   /**
-   * A power loss after which the disks contain only the data that the kernel had written to them.
+   * Returns a power loss after which the disks contain only the data that the kernel had written to
+   * them.
    *
    * @param disks the disk of each node that loses power
    */
@@ -47,8 +48,8 @@ public final class PowerLossFault implements Fault {
   @Override
   public void inject() throws IOException, InterruptedException {
     try {
-      // Paused nodes write and acknowledge nothing, so the copies of all disks show the same
-      // moment.
+      // Pause all nodes first. Paused nodes write and acknowledge nothing, so the snapshots of all
+      // disks are from the same point in time.
       for (String node : disks.keySet()) {
         new PauseFault(processes, node).inject();
       }

@@ -14,7 +14,7 @@ public final class PreloadedLibrary {
 
   private PreloadedLibrary() {}
 
-  /** Whether this machine can compile and load the libraries. */
+  /** Returns whether this machine can compile and load the libraries. */
   public static boolean isSupported() {
     return System.getProperty("os.name").equals("Linux") && ExternalProgram.exists(COMPILER);
   }

@@ -52,7 +52,8 @@ final class ProxyConnection implements Runnable {
   }
 
   /**
-   * Bytes that the proxy has read and not yet written. The last chunk in each direction is empty.
+   * Bytes that the proxy has read and not yet written, with the time at which to write them. An
+   * empty chunk marks the end of the stream.
    */
   private record Chunk(byte[] bytes, long dueNanos) {
     static Chunk end(long dueNanos) {
@@ -68,15 +69,15 @@ final class ProxyConnection implements Runnable {
   @Override
   public void run() {
     try {
-      // A TCP handshake needs both directions.
+      // Wait until neither direction is cut, because a TCP handshake needs both.
       requests.awaitOpen();
       responses.awaitOpen();
       server.connect(target, CONNECT_MS);
       client.setTcpNoDelay(true);
       server.setTcpNoDelay(true);
     } catch (IOException _) {
-      // The proxy has accepted the connection and can no longer refuse it. A reset is the closest
-      // alternative.
+      // The target is unreachable. The proxy has already accepted the client's connection, so it
+      // cannot refuse it. A reset comes closest to a refusal.
       reset();
       return;
     } catch (InterruptedException _) {
@@ -125,8 +126,9 @@ final class ProxyConnection implements Runnable {
   }
 
   /**
-   * Queues the end of a connection that one node has reset. While the direction is cut, the
-   * connection to the other node stays open.
+   * Queues the end-of-stream marker after the sending node has reset its connection. The marker
+   * waits like any other chunk, so the receiving node's connection stays open while the direction
+   * is cut.
    */
   private static void putEnd(BlockingQueue<Chunk> inFlight, long due) {
     try {

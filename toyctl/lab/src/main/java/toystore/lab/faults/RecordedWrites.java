@@ -9,15 +9,16 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * The writes of a process that has loaded a {@link DiskFaultShim}. For each write, the library
- * appends three numbers to a file: the inode, the offset and the length.
+ * The writes of a process that has loaded the library of a {@link DiskFaultShim}. For each write,
+ * the library appends a record of three numbers to a file: the inode, the offset and the length.
  *
- * @param start the offset of the first record that counts
+ * @param start the byte offset in {@code file} at which to start reading. Earlier records are
+ *     ignored
  */
 record RecordedWrites(Path file, int start) {
   private static final int RECORD_BYTES = 3 * Long.BYTES;
 
-  /** The pages that the process has written, as a whole or in part. */
+  /** Returns the pages that the process has written, completely or in part. */
   Set<UnsyncedPages.PageId> pages() throws IOException {
     ByteBuffer numbers = ByteBuffer.wrap(Files.readAllBytes(file)).position(start);
     numbers.order(ByteOrder.nativeOrder());

@@ -11,8 +11,8 @@ import toystore.internal.time.Deadline;
 import toystore.toyctl.cluster.datadir.ProcessLiveness;
 
 /**
- * Limits a resource of a running process to little more than the process uses now. The fault
- * changes only the soft limit, because a soft limit can be raised again.
+ * Limits the file descriptors or the memory of a running process to little more than its current
+ * usage. The fault changes only the soft limit, because a soft limit can be raised again.
  */
 public final class ResourceLimitFault implements Fault {
   private enum Resource {
@@ -71,7 +71,7 @@ public final class ResourceLimitFault implements Fault {
         node + " can allocate only " + additionalMib + " MiB more memory");
   }
 
-  /** Whether this machine can change the limits of a running process. */
+  /** Returns whether this machine can change the limits of a running process. */
   public static boolean isSupported() {
     return ExternalProgram.exists("prlimit") && Files.isDirectory(Path.of("/proc/self/fd"));
   }
@@ -100,8 +100,8 @@ public final class ResourceLimitFault implements Fault {
   }
 
   /**
-   * The largest file descriptor that the process has open. The kernel limits the value of
-   * descriptors, not their count.
+   * Returns the largest file descriptor that the process has open. The kernel limits the numeric
+   * value of descriptors, not their count.
    */
   private long highestDescriptor() throws IOException {
     try (Stream<Path> files = Files.list(Path.of("/proc", Long.toString(pid), "fd"))) {
@@ -130,12 +130,13 @@ public final class ResourceLimitFault implements Fault {
 
   @Override
   public void heal() throws IOException, InterruptedException {
-    // If the process ended because of the limit, the new process starts with the usual limits.
+    // Restore the old limit only if the limited process is still running. If it has ended because
+    // of the limit, its replacement starts with the usual limits.
     if (!softLimitBefore.isEmpty() && limitedProcessRuns()) {
       try {
         setSoftLimit(softLimitBefore);
       } catch (IOException e) {
-        // The process can end while prlimit starts.
+        // Ignore the failure if the process ended while prlimit was starting.
         if (limitedProcessRuns()) {
           throw e;
         }
@@ -143,7 +144,8 @@ public final class ResourceLimitFault implements Fault {
     }
     switch (resource) {
       case MEMORY -> processes.recover(node);
-      // A new process would hide a node that cannot recover from a lack of file descriptors.
+      // Keep the process if it is still running. A restart would hide the bug if the node cannot
+      // recover from running out of file descriptors.
       case FILES -> {
         awaitHaltIfListenerIsLost();
         processes.start(List.of(node));
@@ -152,7 +154,8 @@ public final class ResourceLimitFault implements Fault {
   }
 
   /**
-   * Helidon closes a listener that cannot accept a connection, and the node then halts within
+   * Waits for the node to halt if one of its HTTP listeners is closed. Helidon, the node's HTTP
+   * server, closes a listener that fails to accept a connection, and the node then halts within
    * seconds. Until then, the node answers on its open connections as if it were healthy.
    */
   private void awaitHaltIfListenerIsLost() throws IOException, InterruptedException {

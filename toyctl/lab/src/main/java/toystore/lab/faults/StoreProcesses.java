@@ -12,10 +12,10 @@ public interface StoreProcesses {
    */
   ProcessHandle process(String node) throws IOException;
 
-  /** Whether the process of the node is alive. */
+  /** Returns whether the process of the node is alive. */
   boolean isRunning(String node);
 
-  /** Whether both HTTP listeners of the node accept connections. */
+  /** Returns whether both HTTP listeners of the node accept connections. */
   boolean listens(String node) throws IOException;
 
   /** Sends SIGKILL to the nodes and waits until their processes have ended. */
@@ -27,12 +27,12 @@ public interface StoreProcesses {
   void start(Iterable<String> nodes) throws IOException, InterruptedException;
 
   /**
-   * Brings a node back after a fault that can end its process. If the process still runs, this
+   * Restarts a node after a fault that can end its process. If the process is still running, this
    * method waits until it has caught up, kills it, and starts a new process.
    *
-   * <p>A process that is about to end still answers while it writes its log or its crash report. No
-   * request can tell it from a healthy process, and its end would look like an effect of the next
-   * fault.
+   * <p>Even a running process is replaced, because it may be about to end. A failing process still
+   * answers requests while it writes its log file or its crash report, so it looks healthy. If it
+   * ended later, the next fault would appear to be the cause.
    */
   default void recover(String node) throws IOException, InterruptedException {
     List<String> nodes = List.of(node);

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The pages of files that processes have written and the disk does not contain yet. They are in the
- * page cache of the kernel.
+ * The file pages that processes have written but that have not reached the disk yet. They exist
+ * only in the page cache of the kernel.
  */
 record UnsyncedPages(List<Page> pages) {
   static final int PAGE_BYTES = 4096;
@@ -23,12 +23,14 @@ record UnsyncedPages(List<Page> pages) {
   private static final int PIECE_BYTES = 256 * PAGE_BYTES;
 
   /**
-   * One page.
+   * One unsynced page.
    *
    * @param file the path of the file within the file system
-   * @param identity attributes that distinguish the file from a file that replaces it
-   * @param written the content that processes read
-   * @param onDisk the content of the disk; shorter than a page if the file ends there
+   * @param identity the inode and the creation time, which distinguish the file from a later file
+   *     with the same path
+   * @param written the new content of the page, which processes see when they read it
+   * @param onDisk the old content of the page on the disk; shorter than a page if the file ends
+   *     there
    */
   record Page(Path file, Map<String, Object> identity, long offset, byte[] written, byte[] onDisk) {
     PageId id() {
@@ -36,14 +38,14 @@ record UnsyncedPages(List<Page> pages) {
     }
   }
 
-  /** The number of a page within the file that has this inode. */
+  /** Identifies a page by the inode of its file and its page number within that file. */
   record PageId(long inode, long number) {}
 
   /**
-   * Compares a file system with its disk.
+   * Finds the unsynced pages by comparing a live file system with a copy of its disk.
    *
-   * @param mountPoint the file system as processes see it
-   * @param disk a copy of the disk, which is mounted at this path
+   * @param mountPoint the mount point of the live file system, which processes use
+   * @param disk the mount point of the copy of the disk
    */
   static UnsyncedPages of(Path mountPoint, Path disk) throws IOException {
     List<Page> pages = new ArrayList<>();
@@ -95,7 +97,10 @@ record UnsyncedPages(List<Page> pages) {
     return bytes;
   }
 
-  /** Writes a random part of these pages to a file system that has lost power. */
+  /**
+   * Writes a random subset of these pages to a file system after a simulated power loss, as if they
+   * had reached the disk in time.
+   */
   void writeSome(Path mountPoint, Random random) throws IOException {
     int quarters = random.nextInt(5);
     for (Page page : pages) {
@@ -106,9 +111,10 @@ record UnsyncedPages(List<Page> pages) {
   }
 
   /**
-   * Restores the old content of these pages on a file system that has lost power.
+   * Restores the old content of these pages on a file system after a simulated power loss.
    *
-   * @param writtenAgain the pages that a process has written again since
+   * @param writtenAgain the pages to leave unchanged, because a process has written them again
+   *     after they were found to be unsynced
    */
   void remove(Path mountPoint, Set<PageId> writtenAgain) throws IOException {
     for (Page page : pages) {
