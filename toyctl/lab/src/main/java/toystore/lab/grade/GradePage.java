@@ -20,13 +20,16 @@ import toystore.lab.report.ReportPage;
 import toystore.lab.report.ReportPage.Section;
 import toystore.toyctl.cluster.HtmlText;
 
-/** The page of {@code --report}: a table of the stages, their findings, timelines and outputs. */
+/**
+ * Builds the HTML page that {@code toyctl grade --report} writes. The page has a summary table of
+ * the test stages, followed by each stage's findings, its timeline and the output of the nodes.
+ */
 public final class GradePage {
   private GradePage() {}
 
   /**
-   * Returns the page as HTML. It quotes stages and lessons from the manual in the folder {@code
-   * home}.
+   * Returns the page as HTML. The page quotes the descriptions of the stages, and the lessons that
+   * explain the findings, from this project's manual in the directory {@code home}.
    */
   public static String of(String title, GradeReport report, Path home) {
     Manual manual = new Manual(home);
@@ -68,7 +71,10 @@ public final class GradePage {
             (node, text) -> sections.add(Section.text(name + ": output of " + node, text).fold()));
   }
 
-  /** A section to which links can lead. The margin keeps its heading in view. */
+  /**
+   * Returns a section that links can point to by its {@code id}. The scroll margin keeps the
+   * section's heading visible when the browser jumps to it.
+   */
   private static Section target(String id, String heading, String html) {
     return new Section(
         heading,

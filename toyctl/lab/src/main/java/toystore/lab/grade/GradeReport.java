@@ -16,22 +16,28 @@ import toystore.lab.grade.judge.StageEvent.Expected;
 import toystore.lab.grade.judge.StageEvent.Kill;
 
 /**
- * The results of all stages, and what they say about the two questions of the experiment.
+ * The results of all test stages of one run of {@code toyctl grade}. The report also answers two
+ * overall questions: whether clients noticed the crashes, and whether all replicas have the same
+ * orders.
  *
- * @param notes the dialects of the store, and what was not tested
+ * @param notes remarks about the whole run, such as tolerated deviations in the store's answers and
+ *     checks that could not be made
  */
 public record GradeReport(long seed, List<StageResult> results, List<String> notes) {
-  /** The JSON of a stage. */
+  /** The result of one stage in the JSON output. */
   public record Row(String name, String result, List<GradeFinding> findings, String remark) {}
 
-  /** The JSON of a run. */
+  /** The result of the whole run in the JSON output. */
   public record Data(List<Row> stages, List<String> conclusions, long seed) {}
 
   public boolean holds() {
     return results.stream().allMatch(result -> result.findings().isEmpty());
   }
 
-  /** The row of a teacher's table, by the names of its columns. */
+  /**
+   * Returns this store's row for the CSV file of {@code --table}, in which a teacher collects the
+   * results of many stores. The map keys are the column names.
+   */
   public Map<String, String> tableRow(String store) {
     Map<String, String> row = new LinkedHashMap<>(Map.of("store", store));
     Stream.of(GradeStage.values()).forEach(stage -> row.put(stage.label(), ""));
@@ -63,7 +69,7 @@ public record GradeReport(long seed, List<StageResult> results, List<String> not
         seed);
   }
 
-  /** The lines below the stages. */
+  /** Returns the summary lines that are printed below the results of the stages. */
   public List<String> conclusions() {
     List<String> lines = new ArrayList<>();
     lines.add("Did clients notice the crashes? " + noticed());

@@ -3,7 +3,10 @@ package toystore.lab.grade;
 import java.util.Locale;
 import toystore.lab.grade.nodes.StoreFile;
 
-/** The stages, in the order of a run. {@link StageScripts} has their steps. */
+/**
+ * The test stages of {@code toyctl grade}, in the order in which they run. {@link StageScripts}
+ * implements their steps.
+ */
 public enum GradeStage {
   API(0, 2),
   CACHE(0, 2),
@@ -14,10 +17,13 @@ public enum GradeStage {
   RESTART(0, 12),
   INPUT(0, 2);
 
-  /** A store with fewer order replicas skips the stage. */
+  /** The number of order replicas that the stage needs. It is skipped if the store has fewer. */
   final int replicas;
 
-  /** A store that can spare fewer units skips the stage. */
+  /**
+   * The number of units that the stage must be able to buy without selling out a product. It is
+   * skipped if the store has less stock.
+   */
   final int units;
 
   GradeStage(int replicas, int units) {
@@ -29,7 +35,11 @@ public enum GradeStage {
     return compareTo(LEADER) <= 0;
   }
 
-  /** The replica that {@link #FOLLOWER} or {@link #LEADER} kills, and starts again. */
+  /**
+   * Returns the replica that the stage {@link #FOLLOWER} or {@link #LEADER} kills and restarts. The
+   * replica with the highest id is expected to be the leader, and the one with the lowest id a
+   * follower.
+   */
   StoreFile.Node victim(StoreFile file) {
     return this == FOLLOWER ? file.replicas().getFirst() : file.replicas().getLast();
   }

@@ -29,11 +29,14 @@ import toystore.lab.grade.nodes.StoreFile.Node;
 import toystore.toyctl.cluster.ParallelTasks;
 
 /**
- * Starts the store of a stage, and waits for it. A slow store is not a wrong one, so every wait
- * ends early only with success.
+ * The store under test during one stage of {@code toyctl grade}. This class starts, kills and
+ * restarts its nodes, and waits for it to become ready. Slowness is not a fault, so the grader
+ * keeps retrying a failed check until the wait limit has passed.
  *
- * @param patience the longest time for one answer, or for the store to get ready
- * @param atStart collects the submitted records of the replicas, and those after the first sale
+ * @param patience the wait limit (option {@code --wait}): the longest time to wait for one answer,
+ *     or for the store to become ready
+ * @param atStart a list to which this class adds two snapshots of the replicas' orders: one of the
+ *     submitted files before the nodes start, and one after the first sale
  */
 record GradedStore(
     StoreFile file,
@@ -48,14 +51,20 @@ record GradedStore(
       List.of("Tux Whale Fox Python Barbie Lego Monopoly Frisbee Marbles Giraffe".split(" "));
   private static final Duration POLL = Duration.ofMillis(200);
 
-  /** The first purchase of a stage is tried at once, and again after these parts of the wait. */
+  /**
+   * The pauses before the retries in {@link #awaitSale}, as divisors of the wait limit. For
+   * example, 32 means a pause of 1/32 of the limit. The pauses add up to the whole limit.
+   */
   private static final List<Integer> PAUSES = List.of(32, 32, 16, 8, 4, 2);
 
-  /** Ends a stage early, because its next steps would show nothing more. */
+  /** Thrown to end a stage early when its remaining steps could reveal nothing more. */
   static final class StageOver extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** The reason, unless the history shows it. */
+    /**
+     * The faults that ended the stage. Empty if {@link StageChecker} will find them in the recorded
+     * requests anyway.
+     */
     final transient List<GradeFinding> findings;
 
     StageOver(GradeFinding... findings) {
@@ -63,12 +72,15 @@ record GradedStore(
     }
   }
 
-  /** A condition whose test sends requests. */
+  /** A condition that is checked by sending requests to the store. */
   interface Probe {
     boolean holds() throws InterruptedException;
   }
 
-  /** Tries until the condition holds, a node has ended, or one try has failed after the wait. */
+  /**
+   * Checks the condition repeatedly and returns true as soon as it holds. After the wait limit has
+   * passed or a node has exited, checks it one last time and returns that result.
+   */
   boolean await(Probe condition) throws InterruptedException {
     return await(Deadline.in(patience), condition);
   }
@@ -86,7 +98,10 @@ record GradedStore(
     }
   }
 
-  /** Starts all nodes, and returns the stock of each product that the store has. */
+  /**
+   * Starts all nodes, waits until the store answers a product query, and returns the stock of each
+   * product that could be read.
+   */
   Map<String, Long> open() throws IOException, InterruptedException {
     nodes.requireFreePorts();
     atStart.add(records(file.replicas().stream().filter(node -> node.orders() != null).toList()));
@@ -113,7 +128,8 @@ record GradedStore(
     Map<String, Long> stock = new LinkedHashMap<>();
     Call unreadable = null;
     for (String name : names) {
-      // The reads before the first success may have come too early.
+      // Read every product again, because the earlier reads may have failed only because the store
+      // was not ready yet.
       Call read = client.ask(new ReadProduct(name), ANYTHING);
       if (read.reply() instanceof ShopReply.InStock found) {
         stock.put(name, found.quantity());
@@ -137,7 +153,11 @@ record GradedStore(
     return file.products().isEmpty() ? TEN_TOYS : file.products();
   }
 
-  /** An unreadable answer counts, because it will not get better. */
+  /**
+   * Queries the products in order until a query is not refused, and returns whether that query got
+   * an answer. An unreadable answer is good enough here, because waiting longer would not make it
+   * readable.
+   */
   private boolean readAny(List<String> names, Map<String, Call> reads) throws InterruptedException {
     for (String name : names) {
       Call read = client.ask(new ReadProduct(name), ANYTHING);
@@ -150,8 +170,9 @@ record GradedStore(
   }
 
   /**
-   * Buys until a purchase succeeds, because only that shows a store to be ready. Each try is a new
-   * purchase. A store that has never taken JSON gets one try as a form at the end.
+   * Tries to buy until a purchase succeeds, because only a successful purchase shows that the store
+   * is ready. Each attempt is a new purchase. If all attempts fail and the store has never accepted
+   * a purchase, makes one last attempt with a URL-encoded form instead of JSON.
    */
   void awaitSale(StockBudget budget) throws InterruptedException {
     Call last = null;
@@ -185,7 +206,10 @@ record GradedStore(
     throw new StageOver(new StageChecker(client.history()).failed(requireNonNull(last)));
   }
 
-  /** Waits until a fresh store has copied its first order. */
+  /**
+   * Waits until a newly started store has replicated its first order to all replicas. Also notes if
+   * the replicas contain orders from before the stage.
+   */
   void awaitReplicasAtStart() throws InterruptedException {
     RecordComparison start = awaitAgreement(habits.differsAtStart ? pause() : patience, true);
     habits.differsAtStart = !start.findings().isEmpty();
@@ -194,13 +218,16 @@ record GradedStore(
     }
   }
 
-  /** Gives a replica that has returned its chance to catch up before the next purchase. */
+  /** Gives a restarted replica time to catch up before the next purchase. */
   void awaitReturn() throws InterruptedException {
     awaitReads();
     var _ = awaitAgreement(pause(), false);
   }
 
-  /** Compares the replicas until they agree, or for a whole wait. */
+  /**
+   * Compares the orders of the replicas repeatedly until they agree or the wait limit has passed,
+   * and returns the last comparison.
+   */
   RecordComparison compareReplicas() throws InterruptedException {
     RecordComparison result = awaitAgreement(patience, false);
     if (result.hasOldDifferences()) {
@@ -215,7 +242,7 @@ record GradedStore(
     nodes.kill(victims);
   }
 
-  /** Starts killed nodes again. If one does not start, the stage is over. */
+  /** Restarts killed nodes. Ends the stage with a finding if a node fails to start. */
   void restart(List<Node> killed, String name) throws IOException, InterruptedException {
     for (Node node : killed) {
       Optional<Trouble> trouble = nodes.start(node);
@@ -233,7 +260,10 @@ record GradedStore(
         trouble.lastLines());
   }
 
-  /** Waits until the newest product query and order query that have ever succeeded do so again. */
+  /**
+   * Repeats the most recent successful product query until it succeeds again, and then does the
+   * same for the most recent successful order query.
+   */
   private void awaitReads() throws InterruptedException {
     for (Class<?> route : List.of(ReadProduct.class, ReadOrder.class)) {
       Optional<Call> read =
@@ -248,7 +278,12 @@ record GradedStore(
     }
   }
 
-  /** Compares the replicas until they agree. If their orders cannot be read, it also pauses. */
+  /**
+   * Compares the orders of the replicas repeatedly until they agree or the limit has passed, and
+   * returns the last comparison. If the orders of some replica cannot be read, the grader cannot
+   * see when that replica has caught up. This method then sleeps for a fixed time first, and waits
+   * only for the readable replicas to agree.
+   */
   private RecordComparison awaitAgreement(Duration limit, boolean isStart)
       throws InterruptedException {
     Deadline deadline = Deadline.in(limit);
@@ -275,7 +310,10 @@ record GradedStore(
     return seen.getLast();
   }
 
-  /** The short wait, for what may be ready without a sign. */
+  /**
+   * Returns a sixth of the wait limit. The grader waits this long when it may be unable to observe
+   * that the store is ready.
+   */
   Duration pause() {
     return patience.dividedBy(6);
   }

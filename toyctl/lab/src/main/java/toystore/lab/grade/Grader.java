@@ -25,7 +25,10 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.ToyctlException;
 
-/** Builds a store, and runs each stage on a fresh copy of it. */
+/**
+ * Runs {@code toyctl grade}, which tests someone else's store, typically a student's. It builds the
+ * store, and runs each test stage on a fresh copy of the store's folder.
+ */
 public final class Grader {
   private final long seed;
   private final Duration patience;
@@ -37,10 +40,10 @@ public final class Grader {
   private @Nullable ToyctlException obstacle;
 
   /**
-   * Prepares a grading, and starts nothing yet.
+   * Creates a grader without starting anything.
    *
-   * @param patience the longest wait for an answer or for the replicas. A start may take 3 times as
-   *     long, and the build 20 times
+   * @param patience the longest time to wait for an answer, or for the replicas to agree. The start
+   *     of a node may take 3 times as long, and the build 20 times
    */
   public Grader(long seed, Duration patience, Consumer<String> progress) {
     this.seed = seed;
@@ -49,10 +52,13 @@ public final class Grader {
   }
 
   /**
-   * Gives each stage a result, however the run ends, and leaves no process.
+   * Runs the stages. Every stage gets a result, even if the run is aborted, and no process of the
+   * store is left running.
    *
-   * @param onResult gets the results of a store that has started
-   * @throws ToyctlException if a stage could not begin, and none has failed
+   * @param path the YAML file that describes the store
+   * @param onResult receives the result of each stage. It is not called if the run is aborted
+   *     before the store has ever started
+   * @throws ToyctlException if some stage could not begin and no stage has failed
    */
   public void run(Path path, List<GradeStage> stages, Consumer<StageResult> onResult)
       throws IOException, InterruptedException {
@@ -79,7 +85,8 @@ public final class Grader {
     } catch (ToyctlException e) {
       rest = blockedBy(e);
     } finally {
-      // After an error or Ctrl-C, the stages that have ended are still worth a report.
+      // Mark the remaining stages as skipped, so that the finished stages can still be reported
+      // after an error or Ctrl-C.
       for (GradeStage stage : stages.subList(results.size(), stages.size())) {
         results.add(StageResult.skip(stage, rest));
         if (started) {
@@ -92,17 +99,20 @@ public final class Grader {
     }
   }
 
-  /** The report of the stages that have ended. */
+  /** Returns the report of the stages that have ended so far. */
   public GradeReport report() {
     return new GradeReport(seed, List.copyOf(results), List.copyOf(habits.notes));
   }
 
-  /** Whether the store has run in any stage. */
+  /** Returns whether the store has started successfully in at least one stage. */
   public boolean hasStarted() {
     return started;
   }
 
-  /** Keeps the first reason for which a stage could not begin, and returns this one as a line. */
+  /**
+   * Returns the message of an error that prevented a stage from beginning, as a single line. Also
+   * saves the first such error of the run, so that it can be thrown at the end.
+   */
   private String blockedBy(ToyctlException reason) {
     obstacle = Objects.requireNonNullElse(obstacle, reason);
     return TextTable.printable(String.valueOf(reason.getMessage()).replaceAll("\\s*\n\\s*", " "));
@@ -153,7 +163,8 @@ public final class Grader {
     StageScripts scripts = null;
     boolean whole = false;
     try {
-      // A stage makes the same choices, whichever stages have run before it.
+      // Seed each stage separately, so that its random choices do not depend on which stages ran
+      // before it.
       scripts =
           new StageScripts(store, store.open(), new Random(31 * seed + stage.label().hashCode()));
       if (!scripts.hasStockFor(stage)) {
@@ -174,7 +185,8 @@ public final class Grader {
       findings.addAll(scripts.findings());
       files = scripts.comparison().orElse(null);
     }
-    // Replicas can differ, and a node can end, without a client noticing.
+    // Decide whether clients were affected. They need not notice that a node has exited, so that
+    // finding does not count. Neither do differences between the replicas, which are added below.
     boolean hurtClients = !findings.stream().allMatch(each -> each.hasCause(UsualCause.NODE_ENDED));
     if (files != null) {
       findings.addAll(files.findings());
@@ -226,7 +238,11 @@ public final class Grader {
         store.nodes().outputs());
   }
 
-  /** The first finding about the form of an answer gets the lines for all three routes. */
+  /**
+   * Extends the first finding that blames an unexpected format of the store's answers. The added
+   * lines suggest a {@code fields} section for the store's YAML file that would make the answers to
+   * product queries, purchases and order queries readable.
+   */
   private static void addFittingFields(List<GradeFinding> findings, LastSteps last)
       throws InterruptedException {
     List<GradeFinding> forms =

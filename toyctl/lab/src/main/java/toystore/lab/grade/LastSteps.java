@@ -25,17 +25,28 @@ import toystore.lab.grade.nodes.StoreFile.Node;
 import toystore.toyctl.cluster.TextTable;
 
 /**
- * The steps that ask more of a store than the assignment does. They come after a stage has been
- * judged, so the errors and the ended nodes that they cause are not held against the store.
+ * Extra checks at the end of a grading stage, which demand more of a store than the students'
+ * assignment does. They run after the stage's regular requests have been judged. So the store is
+ * not blamed if these checks make a request fail or a node exit.
  */
 record LastSteps(GradedStore store) {
   private static final Duration CATALOG_PAUSE = Duration.ofMillis(450);
   private static final Duration POLL = Duration.ofMillis(500);
 
-  /** What replicas have answered after the kill of the others. */
+  /**
+   * The result of querying the orders from the surviving replicas after the other replicas were
+   * killed.
+   *
+   * @param findings the wrong or missing orders
+   * @param showAll whether the store returned every order that was queried
+   */
   record Survivors(List<GradeFinding> findings, boolean showAll) {}
 
-  /** Tries the three routes with guessed pointers, and returns the file's lines for them. */
+  /**
+   * Sends a product query, a purchase and an order query, and guesses the JSON Pointer of each
+   * field that is not where the grader expects it. Returns the lines that would declare these
+   * pointers in the store's YAML file, or an empty list if there is nothing new to declare.
+   */
   List<String> fittingFields() throws InterruptedException {
     Map<AnswerField, String> fields = new EnumMap<>(AnswerField.class);
     fields.putAll(store.file().fields());
@@ -71,7 +82,10 @@ record LastSteps(GradedStore store) {
     return reply instanceof ShopReply.Unreadable ? client.ask(request, ANYTHING).reply() : reply;
   }
 
-  /** Repeats a query while the catalog is paused, and returns a remark. */
+  /**
+   * Tests whether the front end has a cache, by repeating a product query while the catalog is
+   * paused. Returns the result as a remark for the report.
+   */
   String lookForCache(String product) throws IOException, InterruptedException {
     List<Node> catalogs = store.file().nodes().stream().filter(Node::isCatalog).toList();
     if (catalogs.isEmpty()
@@ -92,10 +106,14 @@ record LastSteps(GradedStore store) {
   }
 
   /**
-   * Kills the other replicas, from the highest id down, and reads the acknowledged orders. A
-   * replica that comes to lead on the way is asked too, unless its file has shown its orders.
+   * Checks that a restarted replica has all acknowledged orders. Kills the other replicas one by
+   * one, from the highest id down, and then queries the orders.
    *
-   * @param compared the replicas whose files have all orders
+   * <p>After each kill, the remaining replica with the highest id is expected to lead. The orders
+   * are also queried from each of these interim leaders, unless it is in {@code compared}.
+   *
+   * @param returned the replica that the stage has killed and restarted
+   * @param compared the replicas whose stored orders the grader has already read and found complete
    */
   Survivors askAlone(Node returned, Set<String> compared) throws InterruptedException {
     List<String> left = new ArrayList<>(store.file().replicas().stream().map(Node::name).toList());
@@ -105,7 +123,8 @@ record LastSteps(GradedStore store) {
         store.kill(List.of(victim), victim.name());
         left.remove(victim.name());
         if (!left.getLast().equals(returned.name()) && !compared.contains(left.getLast())) {
-          // The last order stays unread, and so in no cache.
+          // Do not query the last order yet, so that no cache contains it when the restarted
+          // replica is queried.
           Survivors others = readOrders(sales.subList(0, sales.size() - 1), left, false);
           if (!others.findings.isEmpty()) {
             return others;
@@ -117,10 +136,14 @@ record LastSteps(GradedStore store) {
   }
 
   /**
-   * Reads all orders until each has come, or once more after the wait.
+   * Queries the given orders repeatedly, until the store has returned all of them or a wrong one.
+   * If the store has returned only some of them when the time is up, queries them one last time.
    *
-   * @param known whether a file has shown the orders. A store that returns none then gets only the
-   *     short wait, because one that needs a majority would always use up the whole
+   * @param left the replicas that are still running
+   * @param known whether the grader has already found the orders in the replica's stored data. If
+   *     so, it gives up after a sixth of the wait limit unless the store returns some order. A
+   *     store that needs a majority of its replicas never returns one, and would always use up the
+   *     whole limit
    */
   private Survivors readOrders(List<Sale> sales, List<String> left, boolean known)
       throws InterruptedException {
@@ -146,7 +169,8 @@ record LastSteps(GradedStore store) {
         return new Survivors(reads.missingOrders(), false);
       }
       if (reads.showAny()) {
-        // No earlier order has this quantity, so the new one cannot pass for a lost one.
+        // Buy, to find out whether the store is available. No earlier order has this quantity, so
+        // the new order cannot be mistaken for a lost order if it gets the same number.
         Buy buy = new Buy(sales.getFirst().order().name(), StockBudget.MOST_UNITS + 1);
         var _ = client.ask(buy, ANYTHING, store.pause());
       }

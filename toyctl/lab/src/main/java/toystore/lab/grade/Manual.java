@@ -10,8 +10,10 @@ import java.util.stream.Collectors;
 import toystore.toyctl.cluster.HtmlText;
 
 /**
- * Quotes the manual in the folder {@code home} as HTML, because the grader's page is read on other
- * computers. It knows only the Markdown that the quoted sections use, and a link becomes its text.
+ * Converts sections of this project's manual, which is in the directory {@code home}, from Markdown
+ * to HTML. The grader's report page embeds these sections, because the page is read on computers
+ * that may not have the manual. The conversion supports only the Markdown features that these
+ * sections use, and replaces each link with its text.
  */
 record Manual(Path home) {
   private static final String STAGES = "docs/reference/grading.md#stages";
@@ -21,7 +23,10 @@ record Manual(Path home) {
   private static final Pattern SPAN =
       Pattern.compile("`(.+?)`|\\*\\*(.+?)\\*\\*|\\*(.+?)\\*|\\[(.+?)]\\(.+?\\)");
 
-  /** The section at a place such as {@code docs/guides/lessons.md#a-stale-cache}. */
+  /**
+   * Returns one section as HTML, given its file and anchor, such as {@code
+   * docs/guides/lessons.md#a-stale-cache}.
+   */
   String section(String place) {
     String text = String.join("\n", lines(place));
     if (text.isEmpty()) {
@@ -38,7 +43,10 @@ record Manual(Path home) {
                 ""));
   }
 
-  /** What a stage does and what must hold, from its row in the table of the stages. */
+  /**
+   * Returns HTML that describes what a test stage does and what it requires of the store. The text
+   * comes from the stage's row in the manual's table of stages.
+   */
   String stage(GradeStage stage) {
     return lines(STAGES).stream()
         .filter(line -> line.startsWith("| `" + stage.label() + "`"))
@@ -49,7 +57,10 @@ record Manual(Path home) {
         .collect(Collectors.joining());
   }
 
-  /** Returns no lines if the file is missing. */
+  /**
+   * Returns the Markdown lines of a section, or an empty list if the file or the section is
+   * missing.
+   */
   private List<String> lines(String place) {
     String[] fileAndAnchor = place.split("#", 2);
     try {
@@ -63,7 +74,7 @@ record Manual(Path home) {
     }
   }
 
-  /** A paragraph or a table. */
+  /** Converts a Markdown paragraph or table to HTML. */
   private static String prose(String block) {
     if (!block.startsWith("|")) {
       return tag("p", inline(block));

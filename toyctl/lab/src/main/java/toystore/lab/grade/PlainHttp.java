@@ -17,9 +17,12 @@ import toystore.internal.time.Deadline;
 import toystore.lab.grade.nodes.LoopbackPort;
 
 /**
- * Sends one HTTP request on a connection of its own, in one write. The JDK's clients do not fit a
- * grader: they repeat requests, reuse connections that a server of HTTP/1.0 has closed, and send
- * the body in a second packet, which a server with a single {@code recv} never sees.
+ * A minimal HTTP client for testing students' servers. It opens a new connection for each request,
+ * and sends the request in a single write.
+ *
+ * <p>The JDK's HTTP clients are unsuitable for this. They retry requests, and they reuse
+ * connections that an HTTP/1.0 server has closed. They also send the body in a second packet, which
+ * a server that calls {@code recv} only once never reads.
  */
 final class PlainHttp {
   private static final int MOST_BYTES = 1 << 20;
@@ -30,9 +33,10 @@ final class PlainHttp {
   private static final Pattern CHUNK = Pattern.compile("\\s*(\\p{XDigit}{1,7})[^\n]*\n");
 
   /**
-   * What a server has answered.
+   * An HTTP response.
    *
-   * @param endsWithClose whether only the end of the connection told the length of the body
+   * @param endsWithClose whether the response had neither a content length nor chunked encoding, so
+   *     that its body ended when the server closed the connection
    */
   record Answer(int status, String body, boolean endsWithClose) {}
 
@@ -69,7 +73,10 @@ final class PlainHttp {
     throw deadline.passed() ? new SocketTimeoutException() : new IOException("over 1 MiB came");
   }
 
-  /** A server that has not read the whole request resets the connection after its answer. */
+  /**
+   * Reads from the connection, and treats a reset as the end of the stream. A server that closes
+   * the connection without having read the whole request causes a reset after its response.
+   */
   private static int read(InputStream in, byte[] piece) throws IOException {
     try {
       return in.read(piece);
@@ -78,7 +85,12 @@ final class PlainHttp {
     }
   }
 
-  /** The answer in these bytes, which are one character each, or null if it is not whole. */
+  /**
+   * Parses a response, or returns null if it is incomplete.
+   *
+   * @param bytes the bytes received so far, with one character for each byte (ISO 8859-1)
+   * @param closed whether the server has closed the connection
+   */
   static @Nullable Answer parse(String bytes, boolean closed) {
     Matcher status = STATUS.matcher(bytes);
     Matcher end = END_OF_HEAD.matcher(bytes);

@@ -24,7 +24,10 @@ import toystore.lab.grade.nodes.StoreFile;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.TextTable;
 
-/** Sends the requests of a stage, each once, and records its history. Threads may share it. */
+/**
+ * Sends the requests of one grading stage to the store, without retries, and records all requests,
+ * answers and other events of the stage. Thread-safe.
+ */
 final class ShopClient {
   private static final int SHOWN_CHARACTERS = 200;
 
@@ -109,7 +112,11 @@ final class ShopClient {
     };
   }
 
-  /** The JSON has the spaces of Python's, because some stores take it apart by hand. */
+  /**
+   * Returns the body of a purchase request, as JSON or as a form. The JSON has a space after each
+   * colon and comma, like the output of Python's {@code json.dumps}, because some stores parse it
+   * with ad hoc string operations.
+   */
   private String body(ShopRequest.Buy buy) {
     Map<String, Object> own = Map.of("{name}", buy.name(), "{quantity}", buy.quantity());
     StringJoiner form = new StringJoiner("&");

@@ -10,14 +10,16 @@ import toystore.lab.grade.judge.StageHistory;
 import toystore.toyctl.cluster.TextTable;
 
 /**
- * The outcome of one stage.
+ * The outcome of one test stage of {@code toyctl grade}.
  *
- * @param skipped whether the stage has no verdict
- * @param remark why it has none, or what the verdict does not say; may be empty
- * @param findings what the store has done wrong, including the differences of its replicas
- * @param hurtClients whether a finding is about an answer that ordinary clients would have got
- * @param comparison the comparison of the replicas, if the stage has one
- * @param outputs the end of each node's output
+ * @param skipped whether the stage has neither passed nor failed
+ * @param remark the reason why the stage was skipped, or additional information about its result;
+ *     may be empty
+ * @param findings the faults found in the store, including differences between its replicas
+ * @param hurtClients whether any finding is about an answer that an ordinary client would have
+ *     received
+ * @param comparison the comparison of the replicas' orders, if the stage made one
+ * @param outputs the last part of each node's output, by node name
  */
 public record StageResult(
     GradeStage stage,
@@ -44,7 +46,10 @@ public record StageResult(
     return skipped ? "skipped" : findings.isEmpty() ? "passed" : "failed";
   }
 
-  /** The first finding, or else the reason for a skipped stage, or else nothing. */
+  /**
+   * Returns the sentence of the first finding or, if the stage was skipped, the reason. Returns
+   * empty if the stage passed.
+   */
   Optional<String> headline() {
     return findings.stream()
         .findFirst()
@@ -53,9 +58,11 @@ public record StageResult(
   }
 
   /**
-   * The result in lines. The remark of a failed stage has its own, because it is not the reason.
+   * Formats the result as text. The remark of a failed stage gets a separate line, so that it is
+   * not mistaken for the reason of the failure.
    *
-   * @param whole whether to list the findings that are like an earlier one, or only to count them
+   * @param whole whether to list the further findings of the same kind below each finding, instead
+   *     of only counting them
    */
   public String text(boolean whole) {
     StringJoiner lines = new StringJoiner("\n");

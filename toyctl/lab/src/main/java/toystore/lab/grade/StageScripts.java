@@ -41,7 +41,10 @@ import toystore.lab.grade.judge.StageHistory.Sale;
 import toystore.lab.grade.nodes.StoreFile.Node;
 import toystore.toyctl.cluster.ParallelTasks;
 
-/** The steps of each stage. They only act and record; {@link StageChecker} judges afterwards. */
+/**
+ * The steps of each test stage of {@code toyctl grade}. The steps send requests, kill nodes and
+ * record what happens. {@link StageChecker} judges the recorded events afterwards.
+ */
 final class StageScripts {
   private static final int CLIENTS = 8;
   private static final String UNKNOWN_PRODUCT = "NoSuchToy";
@@ -67,17 +70,23 @@ final class StageScripts {
     return budget.units() >= stage.units;
   }
 
-  /** The findings that the history alone does not show. */
+  /**
+   * Returns the findings about a product's name or price, which {@link StageChecker#findings} does
+   * not report.
+   */
   List<GradeFinding> findings() {
     return fieldFindings;
   }
 
-  /** The comparison of the replicas, if the stage has judged one. */
+  /** Returns the final comparison of the replicas' orders, if the stage made one. */
   Optional<RecordComparison> comparison() {
     return Optional.ofNullable(comparison);
   }
 
-  /** Whether the store was right until the stage's own steps began. */
+  /**
+   * Returns whether the store got through the opening steps that all stages have in common, so that
+   * the steps specific to this stage have begun.
+   */
   boolean hasBegun() {
     return begun;
   }
@@ -103,7 +112,11 @@ final class StageScripts {
     }
   }
 
-  /** Shows what is wrong without any kill or crowd. It leaves the last product to {@link #api}. */
+  /**
+   * Makes a few purchases one after another and reads the orders back. This reveals the faults that
+   * occur even without kills or concurrent clients. The last product is not bought unless it is the
+   * only one, because {@link #api} needs an untouched product.
+   */
   private void sellCalmly() throws InterruptedException {
     List<String> products = budget.products();
     List<String> first = products.stream().limit(Math.max(1, products.size() - 1)).toList();
@@ -125,7 +138,9 @@ final class StageScripts {
     ask(new ReadOrder(client.history().sales().getLast().order().number() + 1_000_000), REFUSAL);
     ask(new Buy(UNKNOWN_PRODUCT, 1), REFUSAL);
     requireRefusals(product, List.of(left(product) + 1));
-    // Not every store shows its files, and an order before the first purchase is an old one too.
+    // Detect orders from before the test through the API too, because not every store lets the
+    // grader read its files. If an order exists just below the number of the first purchase, it
+    // must be an old order.
     Sale first = client.history().sales().getFirst();
     if (first.order().number() > 0
         && client.history().purchases().getFirst().equals(first.call())
@@ -134,7 +149,11 @@ final class StageScripts {
     }
   }
 
-  /** Another product than those that were bought, so that a stale cache fails only its stage. */
+  /**
+   * Returns the last product that can still be bought, which the opening purchases avoid. With an
+   * untouched product, a stale cache fails only the stage {@code cache}, and not the other stages
+   * too.
+   */
   private String lastProduct() {
     return (budget.units() > 0 ? budget.products() : List.copyOf(stock.keySet())).getLast();
   }
@@ -145,7 +164,9 @@ final class StageScripts {
       ask(new Buy(product, quantity), REFUSAL);
       ask(new ReadProduct(product), SUCCESS);
     }
-    // A cache may have hidden a change, which a sale brings to light unless the cache is stale.
+    // A cache may hide that a refused purchase has changed the stock. So make a real purchase,
+    // which should invalidate the cache, and read the stock again. Judge the stock only if it has
+    // changed. An unchanged stock means a stale cache, which a separate stage tests.
     for (Buy buy : budget.take(1, List.of(product))) {
       ask(buy, SUCCESS);
       if (ask(new ReadProduct(product), ANYTHING).reply() instanceof ShopReply.InStock shown
@@ -176,13 +197,15 @@ final class StageScripts {
     store.awaitReturn();
     buy(3, SUCCESS);
     readOrders();
-    // Nobody reads this order yet, so that no cache has it when the replica is asked alone.
+    // Place one more order and do not read it. No cache then contains it when the grader later
+    // kills the other replicas and queries the restarted replica alone.
     buy(1, SUCCESS);
     comparison = store.compareReplicas();
   }
 
   private void race() throws InterruptedException {
-    // Clients get in each other's way only at the same product.
+    // Use only two products, because concurrent purchases conflict only if they are for the same
+    // product.
     List<String> few = budget.products().stream().limit(2).toList();
     rush(budget.take(Math.min(80, budget.share(2)), few));
     int failures = client.history().failures().size();
@@ -199,7 +222,8 @@ final class StageScripts {
       if (left >= 3 && isCertain(product)) {
         Buy half = new Buy(product, left / 2 + 1);
         rush(Collections.nCopies(CLIENTS, half));
-        // A store may refuse all who collide, but not one who comes alone.
+        // The store may refuse all of the conflicting purchases. It must then accept the same
+        // purchase from a single client.
         if (left(product) == left && isCertain(product)) {
           ask(half, SUCCESS);
         }
@@ -216,7 +240,11 @@ final class StageScripts {
     requireAnswer(begin);
   }
 
-  /** A store may leave some of a crowd without an answer, but not the next client who is alone. */
+  /**
+   * Checks that the store does not hang after concurrent purchases. Some of those purchases are
+   * allowed to time out. If a purchase that began at or after {@code since} did, this method sends
+   * a single purchase, and ends the stage if that times out too.
+   */
   private void requireAnswer(long since) throws InterruptedException {
     for (Call call : client.history().failures()) {
       if (call.begin() >= since && call.reply().timedOut() && call.request() instanceof Buy buy) {
@@ -234,7 +262,10 @@ final class StageScripts {
     return history.purchasesOf(product).stream().noneMatch(history::isUnknown);
   }
 
-  /** The leader goes first and last, because most is lost with it. */
+  /**
+   * Kills and restarts one replica after another while clients are buying. The leader is killed
+   * both first and last, because its crash can lose the most data.
+   */
   private void crash() throws IOException, InterruptedException {
     List<Node> victims = new ArrayList<>(store.file().replicas());
     Node leader = victims.removeLast();
@@ -268,7 +299,8 @@ final class StageScripts {
       store.awaitSale(budget);
       comparison = store.compareReplicas();
       if (!comparison.findings().isEmpty()) {
-        // The store has had a whole wait, so one more look shows its other faults.
+        // The comparison has already given the store the whole wait limit to recover. So read the
+        // orders and the stock only once more, to record any further faults.
         var _ = ordersAndStock().holds();
         return;
       }
@@ -278,7 +310,10 @@ final class StageScripts {
     }
   }
 
-  /** The pauses grow, so that the few purchases cover a start of any length. */
+  /**
+   * Restarts a replica while one client sends the given purchases. The pauses between the purchases
+   * grow exponentially, so that a few purchases cover both a fast and a slow start.
+   */
   private void restartWhileBuying(Node victim, List<Buy> purchases)
       throws IOException, InterruptedException {
     CountDownLatch started = new CountDownLatch(1);
@@ -315,7 +350,10 @@ final class StageScripts {
     }
   }
 
-  /** The first stock, less what was acknowledged. */
+  /**
+   * Returns the expected stock of a product: its initial stock minus the units of all acknowledged
+   * purchases.
+   */
   private long left(String product) {
     return stock.getOrDefault(product, 0L)
         - client.history().sales().stream()
@@ -324,7 +362,11 @@ final class StageScripts {
             .sum();
   }
 
-  /** A store that hangs where it must answer would cost a whole wait for each further request. */
+  /**
+   * Sends a request, and ends the stage if it times out, unless errors are allowed for it ({@code
+   * TRUTH}). Otherwise a hanging store would make each further request wait for the whole time
+   * limit.
+   */
   private Call ask(ShopRequest request, Expected expected) throws InterruptedException {
     Call call = client.ask(request, expected);
     if (call.reply().timedOut() && expected != TRUTH) {
@@ -340,10 +382,11 @@ final class StageScripts {
   }
 
   /**
-   * Lets several clients share the purchases, and begin at the same moment. A store that gets ever
-   * slower is spared those that are left after two waits.
+   * Sends the purchases from several concurrent clients, which all start at the same time. The
+   * clients stop after twice the wait limit, even if purchases remain, in case the store keeps
+   * getting slower.
    *
-   * @param before gets the index of each purchase, just before it is sent
+   * @param before receives the index of each purchase just before it is sent
    */
   private void buyTogether(List<Buy> purchases, IntConsumer before) throws InterruptedException {
     CountDownLatch ready = new CountDownLatch(CLIENTS);
@@ -376,7 +419,10 @@ final class StageScripts {
     return reads;
   }
 
-  /** Each try reads all products, and the orders that no earlier try has found. */
+  /**
+   * Returns a condition that reads the orders and the stock, and holds if the checker then finds no
+   * fault. Each check reads all products, but only those orders that no earlier check has found.
+   */
   private GradedStore.Probe ordersAndStock() {
     Set<ShopRequest> open = orderReads();
     stock.keySet().forEach(product -> open.add(new ReadProduct(product)));

@@ -8,8 +8,9 @@ import java.util.Random;
 import toystore.lab.grade.judge.ShopRequest.Buy;
 
 /**
- * Chooses purchases that sell out no product, because a sold-out one may refill itself. A fifth of
- * each stock stays, so that a store which takes some twice does not sell out either.
+ * Chooses the grader's purchases so that no product sells out, because a store may restock a
+ * sold-out product automatically. A fifth of each product's stock is never bought. So a product
+ * does not sell out even if a faulty store deducts some purchases twice.
  */
 final class StockBudget {
   /** The largest quantity of a purchase. */
@@ -29,29 +30,40 @@ final class StockBudget {
     return spare.values().stream().mapToLong(Long::longValue).sum();
   }
 
-  /** The products that can still be bought. */
+  /** Returns the products that can still be bought within the budget. */
   List<String> products() {
     return spare.keySet().stream().filter(name -> spare.getOrDefault(name, 0L) > 0).toList();
   }
 
-  /** Lowers what a product can spare, after purchases that this budget has not chosen. */
+  /**
+   * Lowers the remaining budget of a product to at most {@code units}. Call this after making
+   * purchases that this class has not chosen.
+   */
   void limit(String product, long units) {
     spare.merge(product, Math.max(0, units), Math::min);
   }
 
-  /** A purchase of one unit of the first product that has any. */
+  /**
+   * Returns a purchase of one unit of the first product that can still be bought, and deducts it
+   * from the budget.
+   */
   Buy takeOne() {
     String name = products().getFirst();
     spare.merge(name, -1L, Long::sum);
     return new Buy(name, 1);
   }
 
-  /** Up to this many purchases of any products. */
+  /**
+   * Returns up to {@code count} random purchases of any products, and deducts them from the budget.
+   */
   List<Buy> take(long count) {
     return take(count, products());
   }
 
-  /** Up to this many purchases of these products. */
+  /**
+   * Returns up to {@code count} random purchases of the given products, and deducts them from the
+   * budget.
+   */
   List<Buy> take(long count, List<String> products) {
     List<Buy> purchases = new ArrayList<>();
     List<String> left = new ArrayList<>(products);
@@ -67,7 +79,10 @@ final class StockBudget {
     return purchases;
   }
 
-  /** How many purchases each of several rounds can have. */
+  /**
+   * Returns how many purchases of average size each round can make if the remaining budget is
+   * divided equally among the rounds.
+   */
   long share(int rounds) {
     return 2 * units() / (1 + largest) / rounds;
   }

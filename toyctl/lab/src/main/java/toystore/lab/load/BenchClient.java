@@ -17,8 +17,8 @@ import toystore.runtime.call.SilentNodePolicy;
 /**
  * One client of a benchmark. The client uses one connection at a time.
  *
- * <p>It sends prepared bytes on a blocking socket, because the JDK's HTTP client would take the
- * cores from the store that it measures.
+ * <p>It sends prepared bytes on a blocking socket, because the JDK's HTTP client would take too
+ * much CPU time away from the store that is being measured.
  */
 final class BenchClient {
   private static final int CONNECT_MS = 1_000;
@@ -27,7 +27,10 @@ final class BenchClient {
   /** A client sleeps at most this long before it checks again whether it must end early. */
   private static final long LONGEST_SLEEP_NANOS = 100_000_000;
 
-  /** A client disconnects if it must pause longer than this. Front ends close idle connections. */
+  /**
+   * The longest pause during which a client keeps its connection. It disconnects before a longer
+   * pause, because front ends close idle connections.
+   */
   private static final long LONGEST_IDLE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
   private final int index;
@@ -56,8 +59,8 @@ final class BenchClient {
     }
 
     /**
-     * The time at which a client must send its next request. Clients send in turn, which avoids
-     * bursts.
+     * Returns the time at which a client must send its request with the given sequence number. The
+     * clients send in round-robin order at even intervals, which avoids bursts.
      */
     private long due(long turn, int client) {
       return rate == null
@@ -67,8 +70,10 @@ final class BenchClient {
   }
 
   /**
+   * Creates a client that is not yet connected.
+   *
    * @param index the number of this client, from 0
-   * @param requests the requests that the client sends one after the other, again and again
+   * @param requests the requests that the client sends one after the other, in an endless cycle
    * @param timeout the time limit of one request
    */
   BenchClient(
@@ -89,7 +94,8 @@ final class BenchClient {
     try {
       var _ = connect();
     } catch (IOException _) {
-      // The first request tries again, and counts as unanswered if it cannot connect either.
+      // Ignore the failure. The first request tries to connect again, and is recorded as unanswered
+      // if that fails too.
     }
   }
 

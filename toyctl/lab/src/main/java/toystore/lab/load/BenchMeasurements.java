@@ -9,9 +9,11 @@ import org.HdrHistogram.AtomicHistogram;
 import org.HdrHistogram.Histogram;
 
 /**
- * The answers and latencies of all clients of a benchmark. Thread-safe. The clients share the
- * histograms, because a histogram needs 190 KB. With histograms for each client, a garbage
- * collection would stop the clients for so long that it would show in the latencies.
+ * The answers and latencies of all clients of a benchmark. Thread-safe.
+ *
+ * <p>All clients record into the same histograms, because a histogram takes 190 KB. With separate
+ * histograms for each client, garbage collection would pause the clients long enough to distort the
+ * latencies.
  */
 final class BenchMeasurements {
   /** The largest latency, in microseconds, that the histograms can record. */
@@ -25,8 +27,9 @@ final class BenchMeasurements {
    * Records one request.
    *
    * @param answer the status of the response, or "no answer"
-   * @param latencyNanos the time since the request was due; in a closed loop, since it was sent
-   * @param serviceNanos the time since the request was sent
+   * @param latencyNanos the time since the request was scheduled to be sent or, if the benchmark
+   *     has no fixed rate, since it was sent
+   * @param serviceNanos the time since the request was actually sent
    */
   void record(String answer, long latencyNanos, long serviceNanos) {
     answers.computeIfAbsent(answer, _ -> new LongAdder()).increment();
@@ -46,7 +49,9 @@ final class BenchMeasurements {
     return BenchReport.Latency.of(service);
   }
 
-  /** The number of requests for each answer, sorted by the answer. */
+  /**
+   * Returns the number of requests for each response status or "no answer", sorted by that text.
+   */
   Map<String, Long> answers() {
     Map<String, Long> counts = new TreeMap<>();
     answers.forEach((answer, count) -> counts.put(answer, count.sum()));

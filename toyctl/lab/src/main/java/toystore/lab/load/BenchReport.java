@@ -9,15 +9,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of a benchmark.
  *
- * @param what the kind of request, "purchase" or "read"
- * @param rate the number of requests that were due each second, or null if each client waited for a
- *     response before its next request (a closed loop)
- * @param answers the number of responses for each HTTP status; the key "no answer" has the number
- *     of requests without a response
- * @param behind the number of requests that were due but not sent before the end of the benchmark
- * @param latencyMs the time from when a request was due until its response arrived; in a closed
- *     loop, the same time as serviceMs
- * @param serviceMs the time from when a request was sent until its response arrived
+ * @param what the kind of request: "purchase", "read" or "checkout"
+ * @param rate the number of requests that were scheduled for each second, or null if each client
+ *     waited for a response before its next request (a closed loop)
+ * @param answers the number of responses for each HTTP status. The entry "no answer" counts the
+ *     requests without a response
+ * @param behind the number of requests that were scheduled but not sent before the end of the
+ *     benchmark
+ * @param latencyMs the time from when a request was scheduled to be sent until its response
+ *     arrived; in a closed loop, the same as {@code serviceMs}
+ * @param serviceMs the time from when a request was actually sent until its response arrived
  */
 public record BenchReport(
     String what,
@@ -55,7 +56,7 @@ public record BenchReport(
     }
   }
 
-  /** The number of successful requests a second. */
+  /** Returns the number of successful requests per second. */
   @JsonProperty
   double perSecond() {
     return seconds > 0 ? succeeded() / seconds : 0;
@@ -66,8 +67,8 @@ public record BenchReport(
   }
 
   /**
-   * The number of failed requests. A refusal because of too little stock does not count as a
-   * failure.
+   * Returns the number of failed requests. A refusal because of too little stock (status 409) does
+   * not count as a failure.
    */
   @JsonProperty
   public long failed() {

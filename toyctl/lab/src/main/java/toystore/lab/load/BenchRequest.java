@@ -16,11 +16,12 @@ import toystore.protocol.api.Basket;
 
 /** The kind of request that a benchmark sends. */
 public enum BenchRequest {
-  /** A purchase with a new key. */
+  /** A purchase with a new idempotency key. */
   PURCHASE,
   READ,
   /**
-   * Two requests: a basket of three lines with a key, a customer and a reference, and its confirm.
+   * A checkout, which takes two requests. The first reserves a basket of three lines, with an
+   * idempotency key, a customer and a reference. The second confirms the checkout.
    */
   CHECKOUT;
 
@@ -30,13 +31,19 @@ public enum BenchRequest {
     NodeReply exchange(byte[] request) throws IOException;
   }
 
-  /** What a client does in one turn. Returns the status of its last response. */
+  /**
+   * One iteration of a client's loop, which sends one request, or two for a checkout. It returns
+   * the status of the last response.
+   */
   @FunctionalInterface
   interface Turn {
     int take(Wire wire) throws IOException;
   }
 
-  /** The turn that begins with one of the products. */
+  /**
+   * Returns an iteration that reads or buys the product at {@code index}. A checkout also buys the
+   * next two products of the list.
+   */
   Turn turn(URI frontEnd, List<String> products, int index) {
     if (this == CHECKOUT) {
       Basket basket =

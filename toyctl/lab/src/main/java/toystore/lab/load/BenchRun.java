@@ -30,6 +30,8 @@ public final class BenchRun {
   private final Duration timeout;
 
   /**
+   * Creates a benchmark without starting it.
+   *
    * @param frontEnds the URLs of the front ends, over which the clients are distributed
    * @param products the names of the products to read or buy
    * @param rate the number of requests that all clients together send each second, or null for a
@@ -52,9 +54,9 @@ public final class BenchRun {
   }
 
   /**
-   * Runs all clients for the given time, or until the condition is true. The time begins when each
-   * client has tried to connect. Otherwise, the start of the clients would delay the first
-   * requests, and would count as latency of the store.
+   * Runs all clients for the given duration, or until {@code endsEarly} is true. The clock starts
+   * only after every client has tried to connect. Otherwise, starting the clients would delay the
+   * first requests, and that delay would be counted as latency of the store.
    */
   public BenchReport run(Duration duration, BooleanSupplier endsEarly) throws InterruptedException {
     BenchMeasurements measurements = new BenchMeasurements();
@@ -68,7 +70,8 @@ public final class BenchRun {
       }
       prepared.await();
     } finally {
-      // Even after an interrupt, the clients must not wait for their schedule forever.
+      // Publish the schedule even after an interrupt, because the clients would otherwise wait for
+      // it forever.
       begin = System.nanoTime();
       schedule.complete(
           new BenchClient.Schedule(begin, begin + duration.toNanos(), clients, rate, endsEarly));

@@ -14,8 +14,8 @@ import toystore.internal.http.ApiPaths;
 import toystore.runtime.call.NodeAddress;
 
 /**
- * Clients that listen to live streams during a benchmark, as open pages do. They read everything
- * and ignore it.
+ * Clients that subscribe to the front ends' streams of server-sent events during a benchmark, as
+ * open browser pages do. They read and discard all events.
  */
 public final class BenchStreams implements AutoCloseable {
   private static final int CONNECT_MS = 5_000;
@@ -82,12 +82,12 @@ public final class BenchStreams implements AutoCloseable {
     }
   }
 
-  /** The number of streams that are still open. */
+  /** Returns the number of streams that are still open. */
   public int stillOpen() {
     return open.get();
   }
 
-  /** The number of bytes that all streams have received. */
+  /** Returns the number of bytes that all streams have received. */
   public long receivedBytes() {
     return bytes.sum();
   }

@@ -22,8 +22,9 @@ import toystore.toyctl.cluster.ShortViews;
  * with a given probability. At the end, the client reads each of its orders and compares the order
  * with the acknowledged purchase.
  *
- * <p>It acts as the reference system's client: it obeys {@code Retry-After}, and gives up at a
- * deadline.
+ * <p>The client obeys {@code Retry-After}, and gives up a request at a deadline. It is modelled on
+ * the client of the reference system, whose recorded experiment the package {@code
+ * toystore.lab.recorded} repeats.
  */
 public final class LoadClient {
   private static final int MAX_QUANTITY = 5;
@@ -56,8 +57,8 @@ public final class LoadClient {
   }
 
   /**
-   * Sends requests while the first condition is true, and then checks the orders while the second
-   * condition is true.
+   * Queries and buys products while {@code shouldContinue} is true, and then checks the
+   * acknowledged orders while {@code shouldCheck} is true.
    *
    * @return the first error, or null if no error occurred
    */

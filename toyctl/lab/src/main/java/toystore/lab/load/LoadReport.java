@@ -39,15 +39,18 @@ public record LoadReport(
 
   /** The latencies, in milliseconds, that clients observe. The time of retries is included. */
   public record Latency(long count, double p50, double p90, double p99, double max) {
-    /** A percentile is mostly chance unless this many requests were slower. */
+    /**
+     * The number of requests that must be slower than a percentile for it to be reliable. With
+     * fewer, the percentile is mostly noise.
+     */
     private static final int SLOWER = 10;
 
-    /** The 90th percentile, or null if there were too few requests for it. */
+    /** Returns the 90th percentile, or null if there were too few requests for a reliable value. */
     public @Nullable Double reliableP90() {
       return count >= SLOWER * 10 ? p90 : null;
     }
 
-    /** The 99th percentile, or null if there were too few requests for it. */
+    /** Returns the 99th percentile, or null if there were too few requests for a reliable value. */
     public @Nullable Double reliableP99() {
       return count >= SLOWER * 100 ? p99 : null;
     }
@@ -67,7 +70,7 @@ public record LoadReport(
     }
   }
 
-  /** Whether the load had no errors and no mismatches. */
+  /** Returns whether the run had no errors and no mismatches. */
   public boolean clean() {
     return errors == 0 && mismatches == 0;
   }

@@ -32,8 +32,8 @@ public record LoadRun(
   }
 
   /**
-   * Runs all clients until the first condition is false, and then lets them check their orders
-   * while the second condition is true.
+   * Runs all clients while {@code shouldContinue} is true, and then lets them check their orders
+   * while {@code shouldCheck} is true.
    *
    * @param trace receives a line for the outcome of each request
    * @return the first error of each client, without duplicates

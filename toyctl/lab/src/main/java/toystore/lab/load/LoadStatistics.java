@@ -55,12 +55,12 @@ public final class LoadStatistics {
     order.add(other.order);
   }
 
-  /** The number of purchases that were answered with an order so far. */
+  /** Returns the number of purchases that have been answered with an order number so far. */
   public long orders() {
     return orders.sum();
   }
 
-  /** The counts so far, in one line. */
+  /** Returns the current counts as one line of text. */
   public String text() {
     return queries.sum()
         + " queries, "

@@ -23,23 +23,31 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A file of the nodes, with one change. The changed copy is in a directory that precedes the
- * distribution on the class path of a throwaway store. Therefore the distribution contains no code
- * and no setting for missing parts.
+ * A patch to one file on the class path of the nodes. It disables a safety mechanism of the store
+ * (a {@link MissingPart}), to demonstrate why the mechanism is needed.
+ *
+ * <p>The patched copy is written to a directory that precedes the distribution on the class path of
+ * a temporary store. So the distribution itself needs no code and no setting that disables these
+ * mechanisms.
  */
 sealed interface ChangedFile {
-  /** The path of the file on the class path. */
+  /** Returns the path of the file on the class path. */
   String path();
 
   /**
-   * Applies the change.
+   * Returns the patched content of the file.
    *
-   * @param signal a changed method still does its work while this file does not exist
-   * @throws IllegalStateException if the file does not contain what the change replaces
+   * @param signal the marker file that activates the patch. A patched method works normally until
+   *     this file exists
+   * @throws IllegalStateException if the file does not contain the code that is to be patched
    */
   byte[] change(byte[] original, Path signal);
 
-  /** From now on, the changed methods below this directory do no work, also in running nodes. */
+  /**
+   * Activates the patches that were written to this directory, by creating the marker file. The
+   * patched methods then return at once without doing their work, even in nodes that are already
+   * running.
+   */
   static void disableMethodsIn(Path directory) throws IOException {
     Files.createFile(signalIn(directory));
   }
@@ -48,7 +56,10 @@ sealed interface ChangedFile {
     return directory.resolve("methods-are-disabled").toAbsolutePath();
   }
 
-  /** Writes the changed copy of the file below this directory, and keeps its earlier changes. */
+  /**
+   * Writes the patched copy of the file below this directory. If a copy already exists there, this
+   * patch is applied on top of it.
+   */
   default void writeTo(Path directory) throws IOException {
     Path copy = directory.resolve(path());
     byte[] changed =
@@ -58,7 +69,7 @@ sealed interface ChangedFile {
   }
 
   private byte[] original() throws IOException {
-    // The class path of toyctl contains all nodes.
+    // The class path of toyctl includes the classes of all kinds of nodes.
     try (InputStream in = ChangedFile.class.getClassLoader().getResourceAsStream(path())) {
       if (in == null) {
         throw new IllegalStateException(path() + " is not on the class path");
@@ -67,9 +78,9 @@ sealed interface ChangedFile {
     }
   }
 
-  /** What a changed method returns, instead of doing its work. */
+  /** The value that a disabled method returns instead of doing its work. */
   enum Result {
-    /** Nothing; the method has no result. */
+    /** No value, for a {@code void} method. */
     NOTHING,
     NULL,
     TRUE,
@@ -89,9 +100,10 @@ sealed interface ChangedFile {
   }
 
   /**
-   * A class in which one method does no work after {@link #disableMethodsIn} was called.
+   * A patch to a class file that disables one method once {@link #disableMethodsIn} has been
+   * called.
    *
-   * @param type the full name of the class
+   * @param type the fully qualified name of the class
    * @param method the name of the method, which must not be overloaded
    */
   record Method(String type, String method, Result result) implements ChangedFile {

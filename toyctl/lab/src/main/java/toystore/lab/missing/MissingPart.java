@@ -8,12 +8,18 @@ import toystore.lab.missing.ChangedFile.Method;
 import toystore.lab.missing.ChangedFile.Result;
 import toystore.settings.Role;
 
-/** A part of the store without which the store breaks a promise. */
+/**
+ * A safety mechanism that a demo can disable, to show which of the store's guarantees (its
+ * promises) breaks without it.
+ */
 public enum MissingPart {
-  /** The store is complete, so no finding shows a broken promise. */
+  /** Nothing is disabled. The store is expected to keep all its promises. */
   NOTHING(Role.ORDER, "no part is missing", "none", ""),
 
-  /** H2 also syncs its file when it opens the file. This sync remains. */
+  /**
+   * Disables the fsync of the Raft log and of the H2 file. The fsync that H2 performs when it opens
+   * its file stays enabled.
+   */
   FSYNC(
       Role.ORDER,
       "replicas write orders to their disks, but do not sync them",
@@ -37,7 +43,8 @@ public enum MissingPart {
       "the same key was answered with order \\d+ and with order \\d+",
       new Method("toystore.order.log.table.UnwrittenOrders", "byOrderId", Result.NULL),
       new Method("toystore.db.storage.IdIndex", "mayContain", Result.FALSE),
-      // Otherwise the scrub would find the second order, and halt the node.
+      // Also disable the integrity check of the id index. Otherwise the background check would find
+      // the duplicate order and halt the node.
       new Method("toystore.db.storage.IdIndex", "leadsTo", Result.TRUE)),
 
   LEASE(
@@ -56,9 +63,11 @@ public enum MissingPart {
   private final List<ChangedFile> changes;
 
   /**
-   * @param role the role of the nodes that lack this part
-   * @param evidence a regular expression that matches the findings which show that the promise is
-   *     broken
+   * Describes a part and the patches that disable it.
+   *
+   * @param role the role of the nodes in which this part is disabled
+   * @param evidence a regular expression that matches the checker's findings about this broken
+   *     promise
    */
   MissingPart(Role role, String effect, String promise, String evidence, ChangedFile... changes) {
     this.role = role;
@@ -68,32 +77,32 @@ public enum MissingPart {
     this.changes = List.of(changes);
   }
 
-  /** The name of this part in words, for example "duplicate check". */
+  /** Returns the name of this part in words, for example "duplicate check". */
   public String inWords() {
     return name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 
-  /** The role of the nodes that lack this part. */
+  /** Returns the role of the nodes in which this part is disabled. */
   Role role() {
     return role;
   }
 
-  /** What the store does without this part. */
+  /** Returns a description of how the store behaves without this part. */
   public String effect() {
     return effect;
   }
 
-  /** The promise that the store breaks without this part. */
+  /** Returns the promise that the store breaks without this part. */
   public String promise() {
     return promise;
   }
 
-  /** Those findings of a check which show that the promise is broken. */
+  /** Returns those of the checker's findings that show that this part's promise is broken. */
   List<String> evidence(List<String> findings) {
     return findings.stream().filter(finding -> finding.matches(evidence)).toList();
   }
 
-  /** Writes the changed files of the nodes below this directory. */
+  /** Writes the patched class files that disable this part below the given directory. */
   void writeChangesTo(Path directory) throws IOException {
     for (ChangedFile change : changes) {
       change.writeTo(directory);

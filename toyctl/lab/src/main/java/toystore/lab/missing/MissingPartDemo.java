@@ -26,8 +26,10 @@ import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.process.Distribution;
 
 /**
- * Starts a throwaway store without one part, injects the fault for which the store needs this part,
- * and checks all promises. A complete store gets all these faults, and must keep all promises.
+ * Demonstrates why the store needs one of its safety mechanisms (a {@link MissingPart}). The demo
+ * starts a temporary store with that mechanism disabled, injects the fault against which the
+ * mechanism protects, and checks all of the store's guarantees (its promises). If nothing is
+ * disabled, the demo injects the faults for all mechanisms, and the store must keep every promise.
  */
 public final class MissingPartDemo {
   private static final List<String> PRODUCTS = List.of("Tux", "Fox", "Lego");
@@ -35,26 +37,37 @@ public final class MissingPartDemo {
   private static final int ATTEMPTS = 8;
   private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(20);
 
-  /** How long clients can buy from a leader that is cut off. */
+  /**
+   * The shortest time for which the order leader stays cut off from its followers while clients buy
+   * from it.
+   */
   private static final Duration SHORTEST_CUT = Duration.ofSeconds(2);
 
-  /** How long clients read from a front end that is cut off. */
+  /**
+   * How long clients read from a front end that is cut off from the catalog, after its cache may
+   * have become stale.
+   */
   private static final Duration STALE_READS = Duration.ofSeconds(1);
 
   /**
-   * Without a quorum, one replica never catches up, so the check should not wait long for it. On a
-   * busy machine, the other replicas need some seconds to answer.
+   * The time limit of the final check if a mechanism is disabled. It is short, because one replica
+   * never catches up if the quorum rule is disabled. It cannot be much shorter, because the other
+   * replicas need several seconds to answer on a busy machine.
    */
   private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(10);
 
   /**
-   * Few purchases a second, so that the list of findings is short enough to contain each lost
-   * order. Many of the purchases are repetitions.
+   * The workload of every demo except that of the lease. It makes few purchases per second, so that
+   * every lost order fits into the limited list of findings. Many purchases repeat an earlier
+   * purchase with the same key.
    */
   private static final WorkloadProfile BUYERS =
       new WorkloadProfile(0.7, 0.2, 0.3, 3, Duration.ofMillis(40));
 
-  /** So few purchases that caches contain most products most of the time. */
+  /**
+   * The workload of the lease demo. Purchases, which invalidate cached products, are so rare that
+   * the caches contain most products most of the time.
+   */
   private static final WorkloadProfile READERS =
       new WorkloadProfile(0.05, 0, 0, 3, Duration.ofMillis(5));
 
@@ -63,7 +76,9 @@ public final class MissingPartDemo {
   private final Consumer<String> listener;
 
   /**
-   * @param listener receives each line of the timeline
+   * Creates a demo without starting it.
+   *
+   * @param listener receives a line of text for each event of the experiment
    */
   public MissingPartDemo(MissingPart missing, long seed, Consumer<String> listener) {
     this.missing = missing;
@@ -77,8 +92,8 @@ public final class MissingPartDemo {
    * @param configFile the settings file of the user, or null for the shipped settings
    * @param ownerTime how long the demo may continue after this process has begun to shut down
    * @param result receives the report
-   * @return whether the result is as expected: without a part, the store broke a promise; complete,
-   *     it kept all promises
+   * @return whether the outcome is as expected: a store with a disabled mechanism broke a promise,
+   *     or a complete store kept all promises
    */
   public boolean run(
       Distribution distribution,
@@ -89,9 +104,9 @@ public final class MissingPartDemo {
     Path changes = Files.createTempDirectory("toystore-changes");
     try {
       missing.writeChangesTo(changes);
-      // Without a quorum, any change of the leader can leave the old leader with committed entries
-      // that the others never accept. On a busy machine, this can happen while the store starts.
-      // Therefore the quorum stays until the fault.
+      // Disable the quorum rule only later, just before the fault. Without that rule, any change of
+      // leader can leave the old leader with committed entries that the other replicas never
+      // accept. On a busy machine, this could happen while the store is still starting.
       if (missing != MissingPart.QUORUM) {
         ChangedFile.disableMethodsIn(changes);
       }
@@ -150,7 +165,7 @@ public final class MissingPartDemo {
           ChangedFile.disableMethodsIn(changes);
           cutOffOrderLeader(experiment);
         }
-        // The clients repeat purchases, and this store needs no other fault.
+        // No fault needs to be injected, because the clients already repeat purchases.
         case DUPLICATE_CHECK -> repeatUntilNoticed(experiment, () -> {});
         case LEASE -> repeatUntilNoticed(experiment, () -> cutOffFrontEnd(experiment));
       }
@@ -163,9 +178,12 @@ public final class MissingPartDemo {
 
   /**
    * Repeats a fault until a client has noticed the broken promise, but at most {@link #ATTEMPTS}
-   * times. One attempt can be harmless by chance. For example, if a cache lacks one product when
-   * its front end is cut off, all its clients soon wait for this product, and read no stale one. Or
-   * the kernel writes unsynced orders to a disk just before the power fails.
+   * times.
+   *
+   * <p>A single attempt can be harmless by chance. For example, a product may be missing from the
+   * cache when the front end is cut off. All clients of that front end then soon block on this
+   * product, and never read a stale product. Or the kernel may write the unsynced orders to the
+   * disk just before the power fails.
    */
   private void repeatUntilNoticed(ChaosExperiment experiment, FaultAction fault)
       throws IOException, InterruptedException {
@@ -179,7 +197,10 @@ public final class MissingPartDemo {
     }
   }
 
-  /** The leader still reaches the front end and the catalog, but no other order replica. */
+  /**
+   * Cuts the order leader off from the other order replicas for a while. The leader can still reach
+   * the front end and the catalog.
+   */
   private static void cutOffOrderLeader(ChaosExperiment experiment)
       throws IOException, InterruptedException {
     ThrowawayStore store = experiment.store();
@@ -190,12 +211,16 @@ public final class MissingPartDemo {
         store.names(Role.ORDER),
         () -> {
           Thread.sleep(SHORTEST_CUT);
-          // Without a successor, the old leader would replicate its orders after the cut.
+          // Keep the cut until another replica has become the leader. Otherwise the old leader
+          // would replicate its orders after the cut, and no order would be lost.
           var _ = store.awaitLeader(leader, ELECTION_TIMEOUT);
         });
   }
 
-  /** The front end still reaches the order replicas, but the catalog cannot send invalidations. */
+  /**
+   * Cuts one front end off from the catalog for a while, so that it receives no cache
+   * invalidations. The front end can still reach the order replicas.
+   */
   private static void cutOffFrontEnd(ChaosExperiment experiment)
       throws IOException, InterruptedException {
     ThrowawayStore store = experiment.store();
@@ -204,8 +229,8 @@ public final class MissingPartDemo {
         store.names(Role.FRONTEND).getLast(),
         store.names(Role.CATALOG),
         () -> {
-          // The first purchase waits until the lease of the front end has ended. Only after this
-          // purchase can the cache of the front end be stale.
+          // The first purchase during the cut completes only when the front end's lease has
+          // expired. The front end's cache can be stale only after this purchase.
           experiment.awaitPurchases(1);
           Thread.sleep(STALE_READS);
         });

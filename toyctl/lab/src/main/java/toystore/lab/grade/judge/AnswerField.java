@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
-/** A value that the grader needs from an answer, and a key of {@code fields} in a store's file. */
+/**
+ * A field that the grader reads from a store's JSON answers. The YAML file that describes the store
+ * can give the location of each field, under {@code fields}.
+ */
 public enum AnswerField {
   STOCK("quantity", "quant|qty|stock|count|amount|avail|left"),
   PRICE("price", "price|cost"),
@@ -20,7 +23,7 @@ public enum AnswerField {
 
   private static final Pattern UNRELATED = Pattern.compile("(?i)price|cost|code|status|message");
 
-  /** The name that the assignment gives it. */
+  /** The standard name of the field, as the students' assignment specifies it. */
   final String usual;
 
   private final Pattern likely;
@@ -34,7 +37,10 @@ public enum AnswerField {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** The JSON Pointer to the value that most likely is this field. No verdict rests on it. */
+  /**
+   * Returns the JSON Pointer of the value in the answer that is most likely to be this field. The
+   * guess is only a suggestion to the user, and never decides whether a store passes.
+   */
   Optional<String> guess(JsonNode answer) {
     Map<String, JsonNode> values = new LinkedHashMap<>();
     addValues("", answer, values);
@@ -73,7 +79,10 @@ public enum AnswerField {
     }
   }
 
-  /** A key as a part of a pointer (RFC 6901). */
+  /**
+   * Returns an object key as one segment of a JSON Pointer (RFC 6901), escaped and with a leading
+   * slash.
+   */
   static String step(String key) {
     return "/" + key.replace("~", "~0").replace("/", "~1");
   }

@@ -17,11 +17,14 @@ import toystore.lab.grade.judge.ShopReply.Refused;
 import toystore.lab.grade.judge.ShopReply.Unreadable;
 
 /**
- * Reads answers in the dialects that students write.
+ * Parses the HTTP answers of a graded store. It tolerates the common ways in which students deviate
+ * from the format in their assignment, such as numbers sent as strings. These deviations are called
+ * dialects.
  *
- * @param fields the JSON Pointer of each field that is not where the assignment has it
- * @param notes gets a sentence for each dialect in an answer
- * @param guesses gets the likely pointer of each field that an answer lacks
+ * @param fields the JSON Pointer of each field that the store puts in a nonstandard location
+ * @param notes receives a sentence for each dialect found in an answer
+ * @param guesses receives the most likely JSON Pointer of each field that is not at its expected
+ *     location
  */
 public record Dialects(
     Map<AnswerField, String> fields,
@@ -58,12 +61,19 @@ public record Dialects(
     return reply;
   }
 
-  /** These statuses say that another node has not answered, which may have acted. */
+  /**
+   * Returns whether an error status leaves the outcome of the request unknown. The statuses 502 to
+   * 504 mean that a node behind the front end did not answer, and that node may still have executed
+   * the request.
+   */
   private static boolean isUnsure(int status) {
     return status >= 502 && status <= 504;
   }
 
-  /** Some stores always send the field, and leave it empty after a success. */
+  /**
+   * Returns whether the JSON has a non-empty {@code error} field. Some stores always send that
+   * field, and leave it empty on success.
+   */
   private static boolean hasError(JsonNode data) {
     JsonNode error = data.path("error");
     return error.isString()
@@ -71,7 +81,13 @@ public record Dialects(
         : !error.isEmpty() || error.asBoolean(false);
   }
 
-  /** An answer, its part inside {@code data}, and the product that it is about. */
+  /**
+   * A parsed answer.
+   *
+   * @param whole the complete JSON body
+   * @param data the payload, without any enclosing {@code data} objects
+   * @param product the product name that replaces {@code {name}} in a JSON Pointer
+   */
   private record Answer(JsonNode whole, JsonNode data, String product) {
     JsonNode at(String pointer) {
       return whole.at(pointer.replace("{name}", AnswerField.step(product).substring(1)));
@@ -80,7 +96,8 @@ public record Dialects(
 
   private ShopReply product(Answer answer) {
     Long quantity = number(value(answer, AnswerField.STOCK, answer.data.path("quantity")));
-    // The name of a described product can be a key of its answer.
+    // If a JSON Pointer is configured for the stock, the answer needs no field "name", because the
+    // product's name may be an object key instead.
     boolean described = fields.containsKey(AnswerField.STOCK);
     String name = answer.data.path("name").stringValue(null);
     if (quantity != null && name == null && !described) {
@@ -97,7 +114,10 @@ public record Dialects(
     return new InStock(quantity, name == null && described ? answer.product : name, priced);
   }
 
-  /** The price is where the assignment has it, or else beside the stock. */
+  /**
+   * Returns the price from its default location. That is the payload's field {@code price} or,
+   * failing that, the field {@code price} in the object that contains the stock.
+   */
   private JsonNode usualPrice(Answer answer) {
     String stock = fields.get(AnswerField.STOCK);
     return stock == null || answer.data.has("price")
@@ -166,13 +186,13 @@ public record Dialects(
     return number;
   }
 
-  /** The whole number in a text such as "3" or "3.0", or null. */
+  /** Parses an integer such as "3" or "3.0". Returns null if the text is not an integer. */
   static @Nullable Long whole(String text) {
     Matcher digits = WHOLE.matcher(text);
     return digits.matches() ? Long.valueOf(digits.group(1)) : null;
   }
 
-  /** The value in a text, or a missing node if the text is not JSON. */
+  /** Parses JSON. Returns a {@link MissingNode} if the text is not valid JSON. */
   static JsonNode json(String text) {
     try {
       return JSON.readTree(text);

@@ -5,12 +5,15 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * One fault of a graded store.
+ * One fault that the grader has found in a store.
  *
- * @param evidence the few requests, answers and kills that prove the sentence
- * @param cause empty unless the evidence points to one
- * @param lesson a page of the manual with the anchor of a heading, or empty without a cause
- * @param more the sentences of the other findings of this kind
+ * @param sentence the description of the fault
+ * @param evidence the few requests, answers and kills that demonstrate the fault, one on each line
+ * @param cause the programming mistake that usually causes the fault, or empty if the evidence
+ *     points to no particular mistake
+ * @param lesson the file and anchor of the section in the manual that explains the cause, or empty
+ *     if there is no cause
+ * @param more the descriptions of further faults of the same kind
  */
 public record GradeFinding(
     String sentence, List<String> evidence, String cause, String lesson, List<String> more) {
@@ -23,7 +26,7 @@ public record GradeFinding(
     return new GradeFinding(sentence, evidence, cause.text, cause.lesson, List.of());
   }
 
-  /** A finding that shows these events in the order of their times. */
+  /** Returns a finding whose evidence is the given events, in chronological order. */
   public static GradeFinding of(
       String sentence, UsualCause cause, Stream<? extends StageEvent> events) {
     return of(
@@ -49,7 +52,10 @@ public record GradeFinding(
     return with(List.of(line));
   }
 
-  /** The first of several findings of one kind, with the sentences of the others. */
+  /**
+   * Merges findings of the same kind into one. Returns the first finding, with the sentences of the
+   * remaining findings in {@code more}, or an empty stream if there are no findings.
+   */
   static Stream<GradeFinding> firstOf(Stream<GradeFinding> kind) {
     List<GradeFinding> all = kind.toList();
     List<String> more = all.stream().skip(1).map(GradeFinding::sentence).toList();

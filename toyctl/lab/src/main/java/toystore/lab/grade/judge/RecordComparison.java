@@ -19,14 +19,17 @@ import java.util.stream.Stream;
 import toystore.lab.grade.judge.StageHistory.Sale;
 
 /**
- * Whether the replicas have the same orders, and each acknowledged one once.
+ * The result of comparing the orders that the replicas of a graded store have stored. All replicas
+ * must have the same orders, and each acknowledged order exactly once.
  *
- * @param findings the differences among the replicas that could be read
- * @param compared the replicas that could be read
- * @param unread why each of the other replicas was not compared
- * @param differ whether the replicas differ from each other, and not only from the sales
- * @param mostOrders how many orders the fullest replica has
- * @param hasOldDifferences whether the replicas differed in orders from before the stage
+ * @param findings the violations of these rules among the replicas whose orders could be read
+ * @param compared the replicas whose orders could be read
+ * @param unread for each remaining replica, the reason why its orders could not be read
+ * @param differ whether the replicas differ from each other, and not only from the acknowledged
+ *     orders
+ * @param mostOrders the largest number of orders on any replica
+ * @param hasOldDifferences whether the replicas differed in orders that existed before the test
+ *     stage
  */
 public record RecordComparison(
     List<GradeFinding> findings,
@@ -36,10 +39,12 @@ public record RecordComparison(
     int mostOrders,
     boolean hasOldDifferences) {
   /**
-   * What the grader has got of the replicas' orders at one time.
+   * A snapshot of the stored orders of the replicas, as unparsed text.
    *
-   * @param texts the content of {@code orders} for each replica; a missing file counts as empty
-   * @param problems why a replica has no text, or no file
+   * @param texts by replica name, the content of the replica's order file or the output of the
+   *     command that prints its orders. A missing file gives an empty text
+   * @param problems by replica name, the reason why the orders could not be read or the message
+   *     that the file is missing
    */
   public record Records(Map<String, String> texts, Map<String, String> problems) {}
 
@@ -47,7 +52,10 @@ public record RecordComparison(
     return findings.isEmpty() && unread.isEmpty();
   }
 
-  /** A finding of the clients, without a cause that these records refute. */
+  /**
+   * Removes the suspected cause from a finding if this comparison disproves it. Faulty replication
+   * cannot be the cause if all replicas have all orders. Any other finding is returned unchanged.
+   */
   public GradeFinding review(GradeFinding finding) {
     return agrees() && Stream.of(NOT_COPIED, NEVER_COPIED, NO_CATCH_UP).anyMatch(finding::hasCause)
         ? new GradeFinding(finding.sentence(), finding.evidence(), "", "", finding.more())
@@ -55,10 +63,11 @@ public record RecordComparison(
   }
 
   /**
-   * Compares the replicas' records with each other, and with the acknowledged sales.
+   * Compares the stored orders of the replicas with each other and with the acknowledged sales.
    *
-   * @param before the records at times before any kill. No kill is blamed for a difference that
-   *     they have, and it counts only if the stage has sold that order
+   * @param before snapshots taken before any node was killed. A difference that already exists in
+   *     these snapshots is never attributed to a kill. It is reported only if the order was sold in
+   *     this stage
    */
   public static RecordComparison of(Records now, List<Records> before, StageHistory history) {
     Map<ShopOrder, Sale> sales = new LinkedHashMap<>();
@@ -117,7 +126,7 @@ public record RecordComparison(
         !sales.keySet().containsAll(old));
   }
 
-  /** The orders that not all replicas have equally often. */
+  /** Returns the orders that occur more often on one replica than on another. */
   private static Stream<ShopOrder> differing(RecordLayout layout, Records records) {
     List<Map<ShopOrder, Integer>> counts =
         records.texts.values().stream().map(text -> layout.count(RecordLayout.rows(text))).toList();
@@ -130,7 +139,11 @@ public record RecordComparison(
     return counts.stream().map(count -> count.get(order)).distinct().count() > 1;
   }
 
-  /** An order that seems to be missing may stand in a row that the layout does not fit. */
+  /**
+   * Counts how often each order occurs in the rows of one replica, or returns empty if the count is
+   * unreliable. It is unreliable if a sold order seems to be missing, but its product name appears
+   * in a row that the layout cannot parse. That row may be the order.
+   */
   private static Optional<Map<ShopOrder, Integer>> countIfReadable(
       RecordLayout layout, List<Map<String, String>> rows, Map<ShopOrder, Sale> sales) {
     Map<ShopOrder, Integer> count = layout.count(rows);
@@ -177,12 +190,16 @@ public record RecordComparison(
                     asBought(order, history).inWords(),
                     sale.isPresent() ? "was acknowledged" : "was not acknowledged in this stage",
                     where),
-            // Replicas with equally many orders may have their copies under numbers of their own.
+            // If all replicas have the same number of orders, a replica may have stored the order
+            // under a different number. So do not claim that it was never copied.
             cause == NEVER_COPIED && equallyMany ? UNKNOWN : cause,
             history.withKill(beforeKills ? 0 : Long.MAX_VALUE, sale.map(Sale::call).stream())));
   }
 
-  /** The order with its product's name in the case that the clients have used. */
+  /**
+   * Returns the order with its product name in the capitalization that the clients used when they
+   * bought it.
+   */
   private static ShopOrder asBought(ShopOrder order, StageHistory history) {
     return history.sales().stream()
         .map(sale -> new ShopOrder(order.number(), sale.order().name(), order.quantity()))

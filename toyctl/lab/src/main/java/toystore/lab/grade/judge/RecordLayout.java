@@ -14,21 +14,28 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The three fields that hold an order in the rows of a replica's file. Nobody declares the format:
- * the layout is the one in which most of the acknowledged orders appear.
+ * Identifies the three fields of a row in a replica's order file that contain the order number, the
+ * product name and the quantity. A graded store does not declare its file format. So {@link #learn}
+ * infers the layout, by choosing the fields that match the most acknowledged orders.
  */
 record RecordLayout(String number, String name, String quantity) {
-  /** Between the cells of a line, as in CSV. */
+  /** Matches a separator between the cells of a line, as in CSV. */
   private static final Pattern CELLS = Pattern.compile("[,;|\t]");
 
-  /** A key before a cell's value, and the quotes and brackets around it. */
+  /**
+   * Matches the text to strip from around a cell's value: a leading label such as {@code name=},
+   * and enclosing quotes and brackets.
+   */
   private static final Pattern AROUND =
       Pattern.compile("^[^:=]*[:=][\\s\"']*|^[\\s\"'{\\[(]+|[\\s\"'}\\])]+$");
 
-  /** Between the words of a line, as in "order #3: Tux 2". */
+  /** Matches the separators between the words of a line such as "order #3: Tux 2". */
   private static final Pattern WORDS = Pattern.compile("[\\s,;|:=#\"'{}\\[\\]()]+");
 
-  /** Divides JSON, lines of JSON, or other lines into rows of named fields. */
+  /**
+   * Splits the text of a file into rows, each of which maps field names to values. The text may be
+   * one JSON document, one JSON value on each line, or lines in any other format.
+   */
   static List<Map<String, String>> rows(String text) {
     List<Map<String, String>> rows = new ArrayList<>();
     boolean whole = Dialects.json(text).isContainer();
@@ -43,7 +50,11 @@ record RecordLayout(String number, String name, String quantity) {
     return rows;
   }
 
-  /** An order's number can be its key, its index, or a field of the object around it. */
+  /**
+   * Adds a row for this JSON object or array, and for each one nested in it. A row also includes
+   * its key or index in the parent, and the parent's scalar fields, because any of these can be the
+   * order number.
+   */
   private static void addRows(
       JsonNode json, Map<String, String> around, List<Map<String, String>> rows) {
     Map<String, JsonNode> children = new LinkedHashMap<>();
@@ -82,7 +93,11 @@ record RecordLayout(String number, String name, String quantity) {
     return row;
   }
 
-  /** Returns nothing unless one replica has most of the orders, because a few can fit by chance. */
+  /**
+   * Returns the layout that matches the {@code known} orders in the most rows of all replicas.
+   * Returns empty unless that layout finds more than half of these orders on at least one replica,
+   * because a few rows can match by chance.
+   */
   static Optional<RecordLayout> learn(
       Collection<List<Map<String, String>>> replicas, Set<ShopOrder> known) {
     Map<Long, List<ShopOrder>> byNumber =
@@ -115,7 +130,10 @@ record RecordLayout(String number, String name, String quantity) {
         .toList();
   }
 
-  /** The order in a row, in its comparable form, or null if the row is none. */
+  /**
+   * Returns the order in a row, normalized with {@link ShopOrder#comparable}, or null if the row
+   * contains no order.
+   */
   @Nullable ShopOrder read(Map<String, String> row) {
     Long id = Dialects.whole(row.getOrDefault(number, ""));
     Long units = Dialects.whole(row.getOrDefault(quantity, ""));
@@ -125,7 +143,7 @@ record RecordLayout(String number, String name, String quantity) {
         : new ShopOrder(id, product, units).comparable();
   }
 
-  /** How often each order stands in these rows. */
+  /** Counts how often each order occurs in the rows. */
   Map<ShopOrder, Integer> count(List<Map<String, String>> rows) {
     Map<ShopOrder, Integer> counts = new HashMap<>();
     for (Map<String, String> row : rows) {

@@ -2,9 +2,15 @@ package toystore.lab.grade.judge;
 
 import java.util.Locale;
 
-/** An order, as a client was promised it or as the store shows it. */
+/**
+ * An order, either as the store acknowledged it to a client, or as the store later returns or
+ * stores it.
+ */
 public record ShopOrder(long number, String name, long quantity) {
-  /** Some stores change the case of names, so orders are compared in this form. */
+  /**
+   * Returns this order with its product name trimmed and in lower case. Orders are compared in this
+   * form, because some stores change the case of names.
+   */
   ShopOrder comparable() {
     return new ShopOrder(number, name.strip().toLowerCase(Locale.ROOT), quantity);
   }

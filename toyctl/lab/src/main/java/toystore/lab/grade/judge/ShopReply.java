@@ -2,9 +2,14 @@ package toystore.lab.grade.judge;
 
 import org.jspecify.annotations.Nullable;
 
-/** What an answer means, in whichever dialect it came. */
+/** The meaning of a graded store's answer, independent of the format in which the store sent it. */
 public sealed interface ShopReply {
-  /** A product. Only its quantity is needed to go on, so the other fields may be missing. */
+  /**
+   * The answer to a product query. The grader needs only the quantity to continue, so the name and
+   * the price may be missing.
+   *
+   * @param priced whether the answer contains a price
+   */
   record InStock(long quantity, @Nullable String name, boolean priced) implements ShopReply {}
 
   record Placed(long number) implements ShopReply {}
@@ -12,13 +17,17 @@ public sealed interface ShopReply {
   record Found(ShopOrder order) implements ShopReply {}
 
   /**
-   * An error.
+   * An error response.
    *
-   * @param unsure whether its status says that the store itself does not know the outcome
+   * @param unsure whether the status (502 to 504) means that the store itself does not know whether
+   *     the request was executed
    */
   record Refused(boolean unsure) implements ShopReply {}
 
-  /** Neither an error nor a success, because this field is missing or has the wrong type. */
+  /**
+   * An answer that reports no error but cannot be read, because the named field is missing or has
+   * the wrong type.
+   */
   record Unreadable(String field) implements ShopReply {}
 
   record Unanswered(boolean timedOut) implements ShopReply {}
@@ -31,7 +40,9 @@ public sealed interface ShopReply {
     return false;
   }
 
-  /** The end of a sentence about a request that did not succeed. */
+  /**
+   * Returns a phrase such as "got no answer", which completes a sentence about a failed request.
+   */
   default String failure() {
     return switch (this) {
       case Unreadable unreadable ->

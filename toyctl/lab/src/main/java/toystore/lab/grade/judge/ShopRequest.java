@@ -1,6 +1,6 @@
 package toystore.lab.grade.judge;
 
-/** A request to one of the three routes. */
+/** A request that the grader sends to a store: a product query, a purchase or an order query. */
 public sealed interface ShopRequest {
   record ReadProduct(String name) implements ShopRequest {}
 
@@ -8,7 +8,7 @@ public sealed interface ShopRequest {
 
   record ReadOrder(long number) implements ShopRequest {}
 
-  /** The subject of a sentence about this request. */
+  /** Returns a phrase such as "A purchase of 2 Tux", which begins a sentence about this request. */
   default String inWords() {
     return switch (this) {
       case ReadProduct read -> "The query of the product " + read.name();

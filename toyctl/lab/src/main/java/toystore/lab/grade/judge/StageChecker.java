@@ -29,8 +29,9 @@ import toystore.lab.grade.judge.StageEvent.Kill;
 import toystore.lab.grade.judge.StageHistory.Sale;
 
 /**
- * Finds what clients can hold against a store. The rules are the same in all stages, which differ
- * only in their requests and in what they {@linkplain Expected expect} of each.
+ * Checks the recorded requests of one grading stage for faults that clients can observe. The same
+ * rules apply to all stages. The stages differ only in the requests that they send and in the
+ * answer that they {@linkplain Expected expect} to each request.
  */
 public record StageChecker(StageHistory history) {
   public List<GradeFinding> findings() {
@@ -44,7 +45,10 @@ public record StageChecker(StageHistory history) {
         .toList();
   }
 
-  /** Checks the fields of a product that the other rules do not need. */
+  /**
+   * Returns a finding if the answer to a product query lacks the name or the price, or has the
+   * wrong name. The other checks use only the quantity.
+   */
   public static Optional<GradeFinding> wrongProduct(Call read) {
     if (!(read.request() instanceof ReadProduct(String name)
         && read.reply() instanceof InStock stock)) {
@@ -65,7 +69,7 @@ public record StageChecker(StageHistory history) {
             Stream.of(read)));
   }
 
-  /** The finding for a request that had to succeed. */
+  /** Returns the finding for a request that should have succeeded but failed. */
   public GradeFinding failed(Call call) {
     String subject = call.request().inWords();
     if (call.reply().timedOut() && hasWorked(call)) {
@@ -81,8 +85,11 @@ public record StageChecker(StageHistory history) {
   }
 
   /**
-   * A route's form is to blame only if the route has never worked, and never for silence. A dead
-   * node is to blame only while it is down, and until the store has sold without it.
+   * Returns the likely cause of a failed request.
+   *
+   * <p>The cause is an unexpected format of the request or answer only if no request of this kind
+   * has ever succeeded, and never after a timeout. The cause is a missing failover only if a killed
+   * node is still down and the store has sold nothing since the kill.
    */
   private UsualCause whyFailed(Call call) {
     if (call.reply().timedOut()) {
@@ -102,7 +109,11 @@ public record StageChecker(StageHistory history) {
         .anyMatch(other -> other.request() instanceof Buy && other.end() <= call.begin());
   }
 
-  /** An error shows that an order is gone only if the store has been answering at that time. */
+  /**
+   * Returns the likely cause why a query did not return an acknowledged order. An error shows that
+   * the order is lost only if the store was serving other requests in the same period. Otherwise
+   * the query is treated like any other failed request.
+   */
   private UsualCause whyLost(Call sale, Call read) {
     Kill kill = history.lastKill(read.end()).orElse(null);
     if (kill == null || read.reply().timedOut()) {
@@ -118,7 +129,11 @@ public record StageChecker(StageHistory history) {
         : whyFailed(read);
   }
 
-  /** The numbers of a store that does not count, but asks a clock, can repeat at any time. */
+  /**
+   * Returns the likely cause why two sales got the same order number. The cause is unknown if the
+   * store's first two numbers are not consecutive. That store may take its numbers from a clock
+   * instead of a counter, and such numbers can repeat at any time.
+   */
   private UsualCause whyRepeated(Sale earlier, Sale later) {
     List<Sale> sales = history.sales();
     if (sales.get(1).order().number() != sales.get(0).order().number() + 1) {
@@ -130,7 +145,8 @@ public record StageChecker(StageHistory history) {
     if (first.overlaps(second)) {
       return forgotten == UNKNOWN ? RACE : UNKNOWN;
     }
-    // A leader that shows the earlier order has not forgotten it.
+    // If the store still returned the earlier order in the period of the second purchase, its
+    // leader had not lost that order.
     boolean shown =
         history
             .successesBeside(second)
@@ -138,7 +154,7 @@ public record StageChecker(StageHistory history) {
     return shown ? UNKNOWN : forgotten;
   }
 
-  /** Whether the route of this call has ever given a readable success. */
+  /** Returns whether any request of the same kind as this call has succeeded in this stage. */
   private boolean hasWorked(Call call) {
     return history
         .all(Call.class)
@@ -166,7 +182,10 @@ public record StageChecker(StageHistory history) {
             Stream.of(call)));
   }
 
-  /** A failed query of an order is a lost order, which has its own finding. */
+  /**
+   * Returns a finding for each product query or purchase that had to succeed but failed. Failed
+   * order queries are left out, because {@link #lostOrders} reports them.
+   */
   private Stream<GradeFinding> notServed() {
     return calls(Expected.SUCCESS)
         .filter(call -> !call.reply().succeeded() && !(call.request() instanceof ReadOrder))
@@ -190,14 +209,21 @@ public record StageChecker(StageHistory history) {
         });
   }
 
-  /** Where errors are allowed, the grader repeats a query, and only the last error counts. */
+  /**
+   * Returns whether the answer to an order query contradicts an acknowledged sale. A different
+   * order always does. An error does if the query had to succeed or was the last attempt. Where
+   * errors are allowed, the grader retries the query, so it ignores the errors of earlier attempts.
+   */
   static boolean contradicts(Call read, Sale sale, boolean isLast) {
     return read.reply() instanceof Found(ShopOrder shown)
         ? !shown.comparable().equals(sale.order().comparable())
         : isLast || read.expected() == Expected.SUCCESS;
   }
 
-  /** The beginning of a sentence about an order that a query has not shown as it was sold. */
+  /**
+   * Returns the first part of a finding's sentence, which says that an order was acknowledged and
+   * what its query returned instead.
+   */
   static String loss(Sale sale, Call read) {
     String now =
         !(read.reply() instanceof Found(ShopOrder shown))
@@ -209,7 +235,8 @@ public record StageChecker(StageHistory history) {
   }
 
   private GradeFinding lost(Sale sale, Call read) {
-    // If two purchases have got the number, a kill after both is not to blame.
+    // If two purchases got the same order number, the fault happened at the later purchase and not
+    // at the query. So do not attribute it to a kill that came after both purchases.
     List<Sale> owners =
         history.sales().stream()
             .filter(other -> other.order().number() == sale.order().number())

@@ -2,31 +2,40 @@ package toystore.lab.grade.judge;
 
 import java.util.Locale;
 
-/** Something that happened in a stage. Times are nanoseconds since the stage began. */
+/**
+ * A request, a kill or a restart during a test stage of the grader. Times are in nanoseconds since
+ * the stage began.
+ */
 public sealed interface StageEvent {
   long begin();
 
   String what();
 
-  /** The event with its time, as a line of evidence. */
+  /** Formats the event and its time as one line of the report. */
   default String line() {
     return String.format(Locale.ROOT, "%7.3f s  %s", begin() / 1e9, what());
   }
 
-  /** Which answers a stage accepts for a request. */
+  /** The answer that the grader expects to a request. */
   enum Expected {
     SUCCESS,
     REFUSAL,
-    /** An error is allowed, but what the store says or has promised must be true. */
+    /**
+     * The request may fail, but a successful answer must be correct, and the store must keep every
+     * order that it has acknowledged.
+     */
     TRUTH,
-    /** The grader is still waiting for the store, so no client would have sent this request. */
+    /**
+     * Any answer is accepted. The grader is only probing the store, for example to see whether it
+     * is ready, and no ordinary client would have sent this request.
+     */
     ANYTHING
   }
 
   /**
    * A request and its answer.
    *
-   * @param what both as they went over the wire, in one short line
+   * @param what the raw request and the raw answer, shortened to one line
    */
   record Call(
       long begin, long end, ShopRequest request, Expected expected, ShopReply reply, String what)
@@ -36,7 +45,7 @@ public sealed interface StageEvent {
     }
   }
 
-  /** The kill of a node, or of {@link #EVERY_NODE}. */
+  /** The kill of one node, or of all nodes if {@code node} is {@link #EVERY_NODE}. */
   record Kill(long begin, String node) implements StageEvent {
     public static final String EVERY_NODE = "every node";
 
@@ -50,7 +59,7 @@ public sealed interface StageEvent {
     }
   }
 
-  /** The moment at which a killed node accepts connections again. */
+  /** The restart of a killed node. Its time is when the node accepts connections again. */
   record Return(long begin, String node) implements StageEvent {
     @Override
     public String what() {

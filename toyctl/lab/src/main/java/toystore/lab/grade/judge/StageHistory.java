@@ -12,9 +12,12 @@ import toystore.lab.grade.judge.StageEvent.Expected;
 import toystore.lab.grade.judge.StageEvent.Kill;
 import toystore.lab.grade.judge.StageEvent.Return;
 
-/** All that has happened in a stage so far, in the order in which it began. */
+/**
+ * The requests, kills and restarts that the grader has recorded in one test stage so far, sorted by
+ * their start times.
+ */
 public record StageHistory(List<StageEvent> events) {
-  /** An order, and the purchase whose answer promised it. */
+  /** An acknowledged order, together with the purchase request that placed it. */
   public record Sale(ShopOrder order, Call call) {}
 
   public StageHistory {
@@ -25,7 +28,7 @@ public record StageHistory(List<StageEvent> events) {
     return events.stream().filter(kind::isInstance).map(kind::cast);
   }
 
-  /** The acknowledged purchases, except those that the store should have refused. */
+  /** Returns the acknowledged purchases, except those that the store should have refused. */
   public List<Sale> sales() {
     return all(Call.class)
         .<Sale>mapMulti((call, sales) -> {
@@ -48,7 +51,12 @@ public record StageHistory(List<StageEvent> events) {
         .toList();
   }
 
-  /** Whether a purchase may or may not have happened. Only an error of a calm store is a "no". */
+  /**
+   * Returns whether it is unknown if a purchase took effect. That is the case without a readable
+   * answer. It is also the case after an error, if the status was 502 to 504, if the store may not
+   * have been ready, or if a node had been killed before. An error for a purchase that had to be
+   * refused always means that it had no effect.
+   */
   public boolean isUnknown(Call purchase) {
     return switch (purchase.reply()) {
       case Placed _ -> false;
@@ -61,7 +69,10 @@ public record StageHistory(List<StageEvent> events) {
     };
   }
 
-  /** The requests of clients that should have succeeded, and did not. */
+  /**
+   * Returns the failed requests, including those that were allowed to fail. Requests that had to be
+   * refused, and those that only probed the store, are left out.
+   */
   public List<Call> failures() {
     return all(Call.class)
         .filter(call -> call.expected() == Expected.SUCCESS || call.expected() == Expected.TRUTH)
@@ -73,12 +84,18 @@ public record StageHistory(List<StageEvent> events) {
     return all(Kill.class).filter(kill -> kill.begin() <= before).reduce((_, later) -> later);
   }
 
-  /** The end of a sentence that names the last kill before a time, or nothing. */
+  /**
+   * Returns a suffix such as " after order-1 was killed" for the last kill up to the given time, or
+   * an empty string if there was no kill.
+   */
   String afterKill(long time) {
     return lastKill(time).map(kill -> " after " + kill.node() + " was killed").orElse("");
   }
 
-  /** These events, with the last kill before the last of them and that node's return. */
+  /**
+   * Returns the events in {@code shown}, plus the last kill up to {@code time} and the restart of
+   * the killed node, if that also happened by then.
+   */
   Stream<StageEvent> withKill(long time, Stream<? extends StageEvent> shown) {
     long since = lastKill(time).map(Kill::begin).orElse(Long.MAX_VALUE);
     return Stream.concat(
@@ -87,7 +104,10 @@ public record StageHistory(List<StageEvent> events) {
             .filter(e -> !(e instanceof Call) && e.begin() >= since && e.begin() <= time));
   }
 
-  /** When the node of a kill has started again, or {@link Long#MAX_VALUE}. */
+  /**
+   * Returns the time at which the killed node was running again, or {@link Long#MAX_VALUE} if it
+   * has not been restarted.
+   */
   public long returnAfter(Kill kill) {
     return all(Return.class)
         .filter(back -> back.node().equals(kill.node()) && back.begin() > kill.begin())
@@ -96,7 +116,10 @@ public record StageHistory(List<StageEvent> events) {
         .orElse(Long.MAX_VALUE);
   }
 
-  /** The successes between the same two kills or returns as this call. */
+  /**
+   * Returns the successful requests that ended in the same phase as the given call. Each kill and
+   * each restart begins a new phase.
+   */
   Stream<Call> successesBeside(Call call) {
     List<StageEvent> turns = events.stream().filter(e -> !(e instanceof Call)).toList();
     return all(Call.class)
@@ -105,7 +128,10 @@ public record StageHistory(List<StageEvent> events) {
             o -> turns.stream().allMatch(e -> (e.begin() <= o.end()) == (e.begin() <= call.end())));
   }
 
-  /** Why the replica that leads at this time does not know an earlier sale. */
+  /**
+   * Returns the likely cause why the replica that is the leader at the given time lacks the order
+   * of an earlier sale.
+   */
   UsualCause whyForgotten(Call sale, long time) {
     Kill kill = lastKill(time).orElse(null);
     if (kill != null && (kill.isOfAll() || time < returnAfter(kill))) {
@@ -116,8 +142,9 @@ public record StageHistory(List<StageEvent> events) {
   }
 
   /**
-   * Why a replica lacks a sale. If any node was killed during the sale, or this one after it, the
-   * order may as well have been lost as never sent.
+   * Returns the likely cause why a replica lacks the order of a sale. The cause is unknown if any
+   * node was killed during the sale, or if this replica was killed after it. In those cases, the
+   * replica may either have lost the order or never have received it.
    */
   UsualCause whyMissing(Call sale, String replica) {
     List<Kill> own = all(Kill.class).filter(kill -> kill.node().equals(replica)).toList();

@@ -22,14 +22,17 @@ import toystore.lab.grade.judge.StageEvent.Expected;
 import toystore.lab.grade.judge.StageEvent.Kill;
 
 /**
- * Compares each product's stock with its first stock and its purchases. A purchase with an unknown
- * outcome may count or not, so the right stock is a range.
+ * Checks that the stock which a graded store reports for each product equals the initial stock
+ * minus the purchased units. A purchase with an unknown outcome may or may not have reduced the
+ * stock, so a range of values can be correct.
  */
 record StockSums(StageHistory history) {
-  /** The most purchases that a finding shows. */
+  /** The largest number of purchases that a finding lists as evidence. */
   private static final int SHOWN = 4;
 
-  /** A process lives on for a moment after its kill has begun. */
+  /**
+   * How long a process is assumed to keep running after the grader has begun to kill it (30 ms).
+   */
   private static final long KILL_NANOS = 30_000_000;
 
   Stream<GradeFinding> findings() {
@@ -56,7 +59,8 @@ record StockSums(StageHistory history) {
   }
 
   private Optional<GradeFinding> wrongSum(String product, Call first, List<Call> reads) {
-    // Where errors are allowed, the grader waits for the right stock, so only the last read counts.
+    // Check every successful read that had to succeed. Where errors are allowed (TRUTH), the grader
+    // retries until the stock is right, so check only the last read.
     Call last = reads.getLast();
     return reads.stream()
         .filter(read ->
@@ -73,8 +77,9 @@ record StockSums(StageHistory history) {
     List<Call> sold = before.stream().filter(call -> call.reply().succeeded()).toList();
     long most = stock(first) - units(sold);
     long unknown = units(before.stream().filter(history::isUnknown).toList());
-    // A product that may have sold out may have refilled itself. A purchase that had to be refused,
-    // and was not, has its own finding.
+    // Skip the check in two cases. If the product may have sold out, the store may have restocked
+    // it. And if the store did not refuse a purchase that it had to refuse, a separate finding
+    // already reports that.
     if (most - unknown <= 0
         || before.stream()
             .filter(call -> call.expected() == Expected.REFUSAL)
@@ -116,7 +121,11 @@ record StockSums(StageHistory history) {
                     .formatted(units(sold), unknown)));
   }
 
-  /** A cache can only repeat a stock that was shown before, and a restart of all empties it. */
+  /**
+   * Returns the likely cause of a wrong stock. A stale cache is the cause only if the stock is too
+   * high and the store returned the same value before a purchase. A restart of all nodes empties
+   * the cache, so values from before such a restart are ignored.
+   */
   private UsualCause cause(Call read, boolean tooHigh, List<Call> reads, List<Call> purchases) {
     Optional<Kill> kill = history.lastKill(read.end());
     boolean suspected = suspects(purchases, read).findAny().isPresent();
@@ -133,7 +142,11 @@ record StockSums(StageHistory history) {
     return restart.isPresent() ? NOT_ON_DISK : kill.isEmpty() && suspected ? RACE : UNKNOWN;
   }
 
-  /** The purchases that were under way at the last kill, or else at the same time as another. */
+  /**
+   * Returns a few purchases that may have caused a wrong stock. After a kill, these are the
+   * purchases that were in flight at the last kill. Otherwise they are the purchases that
+   * overlapped with another purchase.
+   */
   private Stream<Call> suspects(List<Call> purchases, Call read) {
     Optional<Kill> kill = history.lastKill(read.end());
     return purchases.stream()

@@ -10,12 +10,16 @@ import toystore.lab.grade.judge.StageEvent.Return;
 import toystore.lab.grade.judge.StageHistory.Sale;
 
 /**
- * Judges the queries of orders since the last kill, after which the store may refuse to answer.
- * "Not found" and "unavailable" can look alike, so an order is missing only if the store has sold,
- * or returned an earlier order, both before and after its query.
+ * Checks the order queries that the grader has sent since the last kill, when only some replicas
+ * are still running. The store is allowed to be unavailable in this situation, and its errors for
+ * "not found" and "unavailable" can look alike.
  *
- * @param sales the orders that were asked for
- * @param left the replicas that still run, of which the last is expected to lead
+ * <p>So an order is reported as missing only with evidence that the store was available both before
+ * and after the failed query. The evidence is a successful purchase, or a successful query of an
+ * earlier order.
+ *
+ * @param sales the acknowledged sales whose orders the grader has queried
+ * @param left the replicas that are still running. The last one is expected to be the leader
  */
 public record SurvivorReads(StageHistory history, List<Sale> sales, List<String> left) {
   public boolean showAll() {
@@ -49,8 +53,13 @@ public record SurvivorReads(StageHistory history, List<Sale> sales, List<String>
   }
 
   /**
-   * A cache in the front end can answer for replicas that are unavailable, but it cannot sell. And
-   * if it has had this order, it would keep it longer than an earlier one.
+   * Returns a finding if a query of this order failed between two requests that show that the
+   * replicas were available.
+   *
+   * <p>A successful purchase always shows that, because a cache cannot sell. A successful query of
+   * an earlier order might instead come from a cache in the front end. So it is evidence only if
+   * this order was also read before the kill. A cache would then have kept this order longer than
+   * the earlier one.
    */
   private Optional<GradeFinding> missing(Sale sale) {
     Stream<Call> earlier =

@@ -1,8 +1,11 @@
 package toystore.lab.grade.judge;
 
-/** The mistake to which the evidence of a finding points, and the lesson about it. */
+/**
+ * A common programming mistake that explains a finding of the grader. Each mistake has a
+ * description and a link to the section of the manual that discusses it.
+ */
 public enum UsualCause {
-  /** The evidence fits several mistakes, or none of these. */
+  /** The evidence fits several of the listed mistakes, or none of them. */
   UNKNOWN("", ""),
   OTHER_FORM(
       "a route has another path, body or fields than the assignment's, which the keys 'routes', 'purchase' and 'fields' can describe",

@@ -1,4 +1,7 @@
-/** Decides from recorded requests and kills what a graded store did wrong. It does no I/O. */
+/**
+ * Analyzes the recorded requests and kills to find the faults of a graded store. This package does
+ * no I/O.
+ */
 @NullMarked
 package toystore.lab.grade.judge;
 

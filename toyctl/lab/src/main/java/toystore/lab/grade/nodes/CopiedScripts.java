@@ -13,14 +13,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Makes the copies of scripts run where they are: with the line ends of Unix, the right to run, and
- * the copy's path in place of the original's, which a virtual environment has in many places.
+ * Adapts the scripts in the copy of a graded store's folder so that they run there. It gives them
+ * Unix line endings, makes them executable, and replaces the path of the original folder with that
+ * of the copy. A Python virtual environment contains that path in many files.
  *
- * @param originals the paths by which the original folder is known
+ * @param originals the different paths that refer to the original folder, such as with and without
+ *     resolved symbolic links
  */
 record CopiedScripts(List<Path> originals, Path copy, Consumer<String> notes) {
   /**
-   * What is run or sourced without a first line that says so, and what Python's installers write.
+   * Matches the names of files that are treated as scripts even without a {@code #!} line: files
+   * that a shell runs or sources, and the path files that Python's package installers write.
    */
   private static final Pattern NAMES =
       Pattern.compile(".*\\.(sh|env|pth|egg-link)|__editable__.*\\.py|activate");
@@ -58,7 +61,10 @@ record CopiedScripts(List<Path> originals, Path copy, Consumer<String> notes) {
     }
   }
 
-  /** A path with one character for each byte, as in the text of a script. */
+  /**
+   * Returns the UTF-8 bytes of a path as a string with one character for each byte, which is how
+   * {@link #adapt} reads the text of a script.
+   */
   private static String bytes(Path path) {
     return new String(path.toString().getBytes(UTF_8), ISO_8859_1);
   }

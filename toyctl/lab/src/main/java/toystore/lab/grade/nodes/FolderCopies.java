@@ -27,11 +27,15 @@ import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.ToyctlException;
 
 /**
- * The copies in which a graded store is built and run, so that the student's files never change.
- * The build and all stages see the same path, because a build can write that path into its results.
+ * Manages the temporary copies of a graded store's folder. The store is built and run in these
+ * copies, so that the student's files never change. The build and all test stages use the same
+ * path, because a build can embed that path in its output.
  */
 public final class FolderCopies implements AutoCloseable {
-  /** A larger folder is more than a store, for example a home directory. */
+  /**
+   * The largest folder that is copied (2 GiB). A larger folder probably contains more than a store,
+   * and may be a whole home directory.
+   */
   private static final long MOST_BYTES = 2L << 30;
 
   private final StoreFile file;
@@ -41,13 +45,16 @@ public final class FolderCopies implements AutoCloseable {
   private final Path original;
   private final Consumer<String> notes;
 
-  /** The size and time of each original file, once all are copied. */
+  /**
+   * The size and modification time of each file in the original folder, or null until the folder
+   * has been copied. {@link #close} uses them to detect changes.
+   */
   private @Nullable Map<Path, String> stamps;
 
   /**
-   * Creates the directory of the copies, in {@code TMPDIR} if that is set.
+   * Creates a temporary directory for the copies, in {@code TMPDIR} if that is set.
    *
-   * @param notes gets what the student should know about the copies and the original
+   * @param notes receives messages for the student about the copies and the original folder
    */
   public FolderCopies(StoreFile file, Consumer<String> notes) throws IOException {
     String named = System.getenv().getOrDefault("TMPDIR", "");
@@ -70,7 +77,7 @@ public final class FolderCopies implements AutoCloseable {
     }
   }
 
-  /** Copies the folder of the file, and runs the file's build in the copy. */
+  /** Copies the store's folder, and runs the store's build command in the copy, if it has one. */
   public void build(Duration limit) throws IOException, InterruptedException {
     copy(original, current);
     stamps = stamps(original);
@@ -91,7 +98,10 @@ public final class FolderCopies implements AutoCloseable {
     Files.move(current, built);
   }
 
-  /** Replaces the copy of the last stage by a new copy of the built folder. */
+  /**
+   * Replaces the copy that the previous stage used with a new copy of the built folder, and returns
+   * its path.
+   */
   Path fresh() throws IOException {
     DurableFiles.deleteTree(current);
     copy(built, current);
@@ -133,7 +143,7 @@ public final class FolderCopies implements AutoCloseable {
             if (attributes.isSymbolicLink()) {
               Files.createSymbolicLink(copy, linkTarget(file, from, to));
             } else if (attributes.isRegularFile()) {
-              // Submissions are often read-only.
+              // Make the copy writable, because the files that students submit are often read-only.
               var _ = Files.copy(file, copy, COPY_ATTRIBUTES).toFile().setWritable(true);
             }
             return FileVisitResult.CONTINUE;
@@ -141,14 +151,20 @@ public final class FolderCopies implements AutoCloseable {
         });
   }
 
-  /** A link into the folder must lead into the copy, and any other link to where it led before. */
+  /**
+   * Returns the target for the copy of a symbolic link. A link that points into the source folder
+   * is redirected to the same file in the copy. Any other link keeps its target.
+   */
   private static Path linkTarget(Path link, Path from, Path to) throws IOException {
     Path target = link.resolveSibling(Files.readSymbolicLink(link)).normalize();
     Path real = Files.exists(link) ? link.toRealPath() : target;
     return real.startsWith(from) ? to.resolve(from.relativize(real)) : target;
   }
 
-  /** The size and time of each regular file, by its path in the folder. */
+  /**
+   * Returns the size and modification time of each regular file, by its path relative to the
+   * folder.
+   */
   private Map<Path, String> stamps(Path folder) throws IOException {
     Map<Path, String> found = new TreeMap<>();
     try (Stream<Path> all = Files.walk(folder)) {
@@ -162,7 +178,10 @@ public final class FolderCopies implements AutoCloseable {
     return found;
   }
 
-  /** Deletes the copies, and notes if the store has found a way to the original files. */
+  /**
+   * Deletes the copies. Also adds a note if the original folder has changed, which suggests that
+   * the store wrote to it instead of to the copy.
+   */
   @Override
   public void close() throws IOException {
     DurableFiles.deleteTree(root);

@@ -23,15 +23,24 @@ import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
-/** The processes of a graded store during one stage, in a fresh copy of its folder. */
+/**
+ * Starts and kills the processes of a graded store during one test stage. The processes run in a
+ * fresh copy of the store's folder.
+ */
 public final class GradedNodes implements AutoCloseable {
-  /** Linux keeps the port of a closed connection for 60 s. */
+  /**
+   * How long to retry the start of a node whose port may be blocked. Linux keeps the port of a
+   * closed connection in the state TIME_WAIT for 60 s.
+   */
   private static final Duration TIME_WAIT = Duration.ofSeconds(65);
 
   private static final Pattern IN_USE = Pattern.compile("(?i)already in use|EADDRINUSE");
   private static final Pattern STACK_TRACE = Pattern.compile("(?m)^Traceback|^panic:|^\\s+at ");
 
-  /** What interpreters and compilers print for a program that they cannot read. */
+  /**
+   * Matches the messages that interpreters and compilers print for an error in the source code,
+   * such as a syntax error.
+   */
   private static final Pattern SOURCE_ERROR =
       Pattern.compile(
           "(?i)(syntax|parse) ?error|unexpected EOF while|File \".*\", line \\d"
@@ -47,19 +56,25 @@ public final class GradedNodes implements AutoCloseable {
   private final Consumer<String> progress;
   private final Map<Node, List<ShellProcess>> runs = new LinkedHashMap<>();
 
-  /** The processes that have opened their ports, and have not been killed. */
+  /** The processes that have opened their ports and that the grader has not killed. */
   private final Map<Node, ShellProcess> serving = new ConcurrentHashMap<>();
 
-  /** A node that does not run although it should. */
+  /**
+   * A problem with a node that should be serving, for example that it has exited or does not listen
+   * on its port.
+   */
   public record Trouble(String node, String problem, List<String> lastLines) {
-    /** The error for a store that cannot be started. */
+    /** Returns this problem as the exception that reports that the store cannot be started. */
     public ToyctlException error() {
       return new ToyctlException(
           ExitCode.FAILED, node, ShellProcess.withOutput("it " + problem, lastLines), null);
     }
   }
 
-  /** A node that seemed to have started has ended for want of another port. */
+  /**
+   * Thrown if a node opened its declared port, and so seemed to have started, but then exited
+   * because another port that it needs was in use.
+   */
   public static final class LatePortFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
   }
@@ -74,12 +89,18 @@ public final class GradedNodes implements AutoCloseable {
     file.nodes().forEach(node -> runs.put(node, new CopyOnWriteArrayList<>()));
   }
 
-  /** Counts a node as started only if it has outlived the opening of its port by this time. */
+  /**
+   * Sets the grace period: how long a node must keep running after it has opened its port before it
+   * is considered started.
+   */
   public void setProbation(Duration time) {
     probation = time;
   }
 
-  /** Throws if another program listens, which the grader would take for the store. */
+  /**
+   * Throws if another program already listens on one of the store's ports. The grader would mistake
+   * that program for the store.
+   */
   public void requireFreePorts() {
     for (Node node : file.nodes()) {
       requireFree(node.name(), port(node));
@@ -101,7 +122,10 @@ public final class GradedNodes implements AutoCloseable {
     return LoopbackPort.of(node.port(), file.url().getHost(), "localhost");
   }
 
-  /** Starts a node, and waits until its port accepts. */
+  /**
+   * Starts a node and waits until its port accepts connections. Retries the start if a port may be
+   * in TIME_WAIT. Returns the problem if the node fails to start.
+   */
   public Optional<Trouble> start(Node node) throws IOException, InterruptedException {
     Path directory = folder.resolve(node.dir());
     if (!Files.isDirectory(directory)) {
@@ -126,7 +150,8 @@ public final class GradedNodes implements AutoCloseable {
       boolean lacksPort =
           IN_USE.matcher(process.output()).find() || (blocked && ended && !namesReason(process));
       if (!mayRepeat || !lacksPort) {
-        // The cause may be an earlier node's failure at a port.
+        // This node may have failed because a node that was started earlier has exited over a port
+        // in use. In that case, ended() throws LatePortFailure.
         var _ = ended();
         return Optional.of(
             ended
@@ -150,7 +175,8 @@ public final class GradedNodes implements AutoCloseable {
   private boolean listens(Node node, ShellProcess process) throws InterruptedException {
     Deadline deadline = Deadline.in(startLimit);
     boolean accepts = false;
-    // A node can still fail at its second port, so it must outlive one more pause.
+    // After the port has accepted a connection, sleep once more and check that the node is still
+    // running. It may still fail to open a second port.
     while (process.isRunning()) {
       if (accepts || deadline.passed()) {
         return accepts;
@@ -161,7 +187,10 @@ public final class GradedNodes implements AutoCloseable {
     return false;
   }
 
-  /** The shell has the codes 126 and 127 for a program that it cannot run. */
+  /**
+   * Returns whether the exit code or the output of a failed process shows a cause other than a
+   * blocked port. The shell exits with 126 or 127 if it cannot run a program.
+   */
   private static boolean namesReason(ShellProcess ended) {
     return ended.exitCode() == 126
         || ended.exitCode() == 127
@@ -181,9 +210,11 @@ public final class GradedNodes implements AutoCloseable {
   }
 
   /**
-   * A node that has ended without a kill.
+   * Returns a node that has exited although the grader did not kill it, if there is one.
    *
-   * @throws LatePortFailure if a {@linkplain #setProbation probation} would have repeated its start
+   * @throws LatePortFailure if the node exited because a port was in use and no {@linkplain
+   *     #setProbation grace period} is set. With a grace period, {@link #start} could have noticed
+   *     the failure and retried
    */
   public Optional<Trouble> ended() {
     Optional<Trouble> ended =
@@ -198,7 +229,10 @@ public final class GradedNodes implements AutoCloseable {
     return ended;
   }
 
-  /** The front end runs, but has this problem. */
+  /**
+   * Returns a report of the given problem for the front end, which is still running, with the last
+   * lines of its output.
+   */
   public Trouble atFrontEnd(String problem) {
     Node front =
         file.nodes().stream()
@@ -208,20 +242,21 @@ public final class GradedNodes implements AutoCloseable {
     return new Trouble(front.name(), problem, runsOf(front).getLast().lastLines());
   }
 
-  /** Takes all time to run from a node, or gives it back. A kill also ends a paused node. */
+  /** Pauses a node with SIGSTOP, or resumes it with SIGCONT. A paused node can still be killed. */
   public void setPaused(Node node, boolean paused) throws IOException, InterruptedException {
     runsOf(node).getLast().signalGroups(paused ? "STOP" : "CONT");
   }
 
-  /** Crashes a node, and does not wait for its end. */
+  /** Kills a node without waiting for its processes to exit. */
   public void signal(Node node) {
     serving.computeIfPresent(node, (_, process) -> process.isRunning() ? null : process);
     runsOf(node).forEach(ShellProcess::signal);
   }
 
   /**
-   * Crashes a node, and waits only until its port is closed. The search for its last process can
-   * take a second, in which a store could notice the crash before any client does.
+   * Kills a node, and waits only until its port is closed. Waiting for all its processes to exit
+   * can take a second. In that time, the store could detect the crash before any client request
+   * runs into it.
    */
   public void crash(Node node) throws InterruptedException {
     signal(node);
@@ -234,7 +269,7 @@ public final class GradedNodes implements AutoCloseable {
     }
   }
 
-  /** Crashes the nodes at the same moment, and waits for their end. */
+  /** Kills the nodes at the same time, and waits until their processes have exited. */
   public void kill(List<Node> nodes) {
     nodes.forEach(this::signal);
     nodes.stream()
@@ -244,10 +279,11 @@ public final class GradedNodes implements AutoCloseable {
   }
 
   /**
-   * The text of a replica's orders.
+   * Returns the stored orders of a replica as text, either from its order file or from the output
+   * of its {@code orders-command}.
    *
-   * @throws IOException with a phrase for users if there is none, and {@link FileNotFoundException}
-   *     for a missing file
+   * @throws IOException if the orders cannot be read. The message is meant for users. A missing
+   *     file causes a {@link FileNotFoundException}
    */
   public String orders(Node node, Duration limit) throws IOException, InterruptedException {
     Path orders = node.orders();
@@ -287,7 +323,10 @@ public final class GradedNodes implements AutoCloseable {
     return text.replace("\uFEFF", "");
   }
 
-  /** The end of what each node has printed in each of its runs. */
+  /**
+   * Returns the output of each node, by node name. It contains the last part of the output from
+   * each start of the node.
+   */
   public Map<String, String> outputs() {
     Map<String, String> outputs = new LinkedHashMap<>();
     runs.forEach((node, own) ->

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A port of this machine, at which a graded store may listen with IPv4 or IPv6. */
+/** A port on the loopback interface, at which a graded store may listen with IPv4 or IPv6. */
 public record LoopbackPort(List<InetAddress> addresses, int number) {
   private static final Duration PROBE_LIMIT = Duration.ofSeconds(2);
 
@@ -30,21 +30,25 @@ public record LoopbackPort(List<InetAddress> addresses, int number) {
         number);
   }
 
-  /** Returns a socket whose waits end when the thread is interrupted. */
+  /**
+   * Connects to the first address that accepts a connection. Blocking calls on the returned socket
+   * end when the thread is interrupted.
+   */
   public Socket connect(Duration limit) throws IOException {
     IOException first = null;
     for (InetAddress address : addresses) {
       Socket socket = SocketChannel.open().socket();
       try {
         socket.connect(new InetSocketAddress(address, number), (int) limit.toMillis());
-        // The system can give a free port to the connection itself.
+        // Reject a socket that is connected to itself. That can happen if nothing listens on the
+        // port and the kernel picks the same port as the socket's local port.
         if (socket.getLocalPort() != number) {
           return socket;
         }
       } catch (IOException e) {
         first = first == null ? e : first;
       } catch (UnsupportedAddressTypeException _) {
-        // This machine has no IPv6.
+        // The host does not support IPv6.
       }
       socket.close();
     }
@@ -59,7 +63,7 @@ public record LoopbackPort(List<InetAddress> addresses, int number) {
     }
   }
 
-  /** Whether a program that does not set SO_REUSEADDR would be refused this port. */
+  /** Returns whether a program that does not set SO_REUSEADDR would fail to bind this port. */
   boolean isInTimeWait() {
     try (Socket socket = new Socket()) {
       socket.setReuseAddress(false);

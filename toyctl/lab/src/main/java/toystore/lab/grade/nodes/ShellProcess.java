@@ -23,14 +23,20 @@ import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.datadir.ProcessLiveness;
 import toystore.toyctl.cluster.process.DetachedProcess;
 
-/** A command of a graded store, with all processes that it starts and the end of their output. */
+/**
+ * A running shell command of a graded store. This class tracks all processes that the command
+ * starts, and keeps the last part of their output.
+ */
 final class ShellProcess implements AutoCloseable {
   /**
-   * Runs the command in a process group of its own, and kills that group when the input ends. One
-   * signal thus crashes all processes at once, even if the grader itself was killed.
+   * A bash script that runs the command {@code $1} in its own process group, and kills that group
+   * when the script's standard input is closed. One signal thus kills all processes at once. The
+   * input is also closed if the grader itself is killed.
    *
-   * <p>The command's input is the file {@code $2}. If there is none, it becomes a pipe that never
-   * has a line and never ends. Job control ends early, so that a pause does not end the wait.
+   * <p>The command reads its input from the file {@code $2}. If that file does not exist, the
+   * script creates it as a named pipe, which never delivers data or an end of file. The script
+   * turns job control off right after starting the command. Otherwise {@code wait} would return
+   * when the command is paused.
    */
   private static final String WRAPPER =
       """
@@ -44,13 +50,21 @@ final class ShellProcess implements AutoCloseable {
       wait "$job"
       """;
 
-  /** Keeps the output for the command alone, because bash has warnings even before its script. */
+  /**
+   * A shell script that starts {@link #WRAPPER} and discards the wrapper's own output. It moves the
+   * real standard output and error to the descriptors 3 and 4, which only the command uses. The
+   * wrapper cannot do this itself, because bash can print warnings before it runs the first line of
+   * its script.
+   */
   private static final String SILENCE = "exec \"$@\" 3>&1 4>&2 >/dev/null 2>&1";
 
-  /** The input of a command that must end by itself. */
+  /** An empty input, for a command that is expected to finish on its own, such as a build. */
   static final Path NO_INPUT = Path.of("/dev/null");
 
-  /** A process that leaves the group still has this variable, by which Linux finds it. */
+  /**
+   * The name of an environment variable that marks all processes of one command. On Linux, the
+   * grader uses it to find processes that have left the process group.
+   */
   private static final String MARK = "TOYCTL_GRADE_PROCESS";
 
   private static final int KEPT_CHARACTERS = 100_000;
@@ -70,10 +84,12 @@ final class ShellProcess implements AutoCloseable {
   }
 
   /**
-   * Starts a command of the shell in a process group of its own.
+   * Starts a shell command in its own process group.
    *
-   * @param input {@link #NO_INPUT}, or a free path for an input that stays open
-   * @param stdout a file for the standard output, or null to keep it with the errors
+   * @param input {@link #NO_INPUT}, or the path of a named pipe that gives the command an input
+   *     that stays open. The pipe is created if it does not exist
+   * @param stdout the file that receives the standard output, or null to capture the standard
+   *     output together with the standard error
    */
   static ShellProcess start(
       String command,
@@ -93,7 +109,7 @@ final class ShellProcess implements AutoCloseable {
       builder.redirectOutput(stdout.toFile());
     }
     String mark = UUID.randomUUID().toString();
-    // A kill would lose the output that Python has buffered.
+    // Turn off Python's output buffering, because a kill would lose the buffered output.
     builder.environment().put("PYTHONUNBUFFERED", "1");
     builder.environment().putAll(variables);
     builder.environment().put(MARK, mark);
@@ -145,7 +161,10 @@ final class ShellProcess implements AutoCloseable {
     return process.waitFor(limit) && exitCode() == 0;
   }
 
-  /** Ends a command that has failed or takes too long, and says which of the two it was. */
+  /**
+   * Kills what remains of a command that has failed or timed out. Returns a message that says which
+   * of the two happened, with the last lines of the command's output.
+   */
   String describeEnd() {
     String problem =
         isRunning()
@@ -161,12 +180,19 @@ final class ShellProcess implements AutoCloseable {
         : problem + "; its output ends with:\n    " + String.join("\n    ", lastLines);
   }
 
-  /** A dying process has no variables any more, so {@link #close} must know it from before. */
+  /**
+   * Records the current descendant processes, so that {@link #close} can wait for them. The
+   * environment of an exiting process can no longer be read, so {@code close} could not find it by
+   * {@link #MARK}.
+   */
   void rememberProcesses() {
     process.descendants().forEach(started::add);
   }
 
-  /** Sends STOP or CONT to each process group of the command. The wrapper is in none of them. */
+  /**
+   * Sends the signal STOP or CONT to each process group of the command. The wrapper script belongs
+   * to none of these groups, so it keeps running.
+   */
   void signalGroups(String name) throws IOException, InterruptedException {
     List<String> words =
         new ArrayList<>(List.of("/bin/sh", "-c", "for id; do kill -s $0 -- -$id; done", name));
@@ -178,16 +204,22 @@ final class ShellProcess implements AutoCloseable {
             .waitFor(END_LIMIT);
   }
 
-  /** Crashes the processes, and does not wait. */
+  /**
+   * Makes the wrapper script kill the command's process group, by closing the script's input. Does
+   * not wait for the processes to exit.
+   */
   void signal() {
     try {
       process.getOutputStream().close();
     } catch (IOException _) {
-      // The wrapper has ended, and has killed the group.
+      // The wrapper script has already exited, and has killed the process group.
     }
   }
 
-  /** Kills all processes, and waits until their ports and files are free, even after Ctrl-C. */
+  /**
+   * Kills all processes of the command, and waits until they have exited, so that their ports and
+   * files are free. An interrupt, such as from Ctrl-C, does not shorten the wait.
+   */
   @Override
   public void close() {
     rememberProcesses();
@@ -198,7 +230,9 @@ final class ShellProcess implements AutoCloseable {
     while (alive && !deadline.passed()) {
       interrupted |= Thread.interrupted();
       LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
-      // The wrapper goes last, because it kills the group on systems that show no variables.
+      // Give the wrapper script up to half of the time limit to exit before killing the marked
+      // processes, which include the wrapper. On systems that do not expose the environment of
+      // processes, the grader relies on the wrapper to kill the process group.
       if (!isRunning() || deadline.left().compareTo(END_LIMIT.dividedBy(2)) < 0) {
         ProcessHandle.allProcesses().filter(this::isMarked).forEach(started::add);
         started.removeIf(each -> !ProcessLiveness.isAlive(each));

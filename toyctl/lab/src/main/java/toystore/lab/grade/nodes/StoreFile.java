@@ -9,14 +9,19 @@ import org.jspecify.annotations.Nullable;
 import toystore.lab.grade.judge.AnswerField;
 
 /**
- * The description of a store for {@code toyctl grade}, which {@link StoreFileReader} has checked.
+ * The content of the YAML file that describes a store to {@code toyctl grade}. {@link
+ * StoreFileReader} has validated it.
  *
- * @param url the front end, on loopback
- * @param products the products to use, or none for those of the ten toys that the store has
- * @param fields the JSON Pointer of each field that is not where the assignment has it
- * @param purchase the fields of a purchase, with {@code {name}} and {@code {quantity}} as values
- * @param otherForms the keys that describe another form than the assignment's
- * @param nodes in the order of their starts
+ * @param url the URL of the front end, which is on the loopback interface
+ * @param products the products to test with. If empty, the grader uses those of its ten default
+ *     products that the store has
+ * @param fields the JSON Pointer of each field that the store's answers have in a nonstandard
+ *     location
+ * @param purchase the template for the body of a purchase request, in which the values {@code
+ *     {name}} and {@code {quantity}} are placeholders
+ * @param otherForms those of the YAML keys {@code routes}, {@code fields} and {@code purchase} that
+ *     the file uses to describe deviations from the standard API
+ * @param nodes the nodes, in the order in which they are started
  */
 public record StoreFile(
     Path path,
@@ -28,16 +33,20 @@ public record StoreFile(
     List<String> otherForms,
     @Nullable String build,
     List<Node> nodes) {
-  /** The paths of the three routes, with {@code {name}} and {@code {number}} in them. */
+  /**
+   * The URL paths of a product query, a purchase and an order query. The first contains the
+   * placeholder {@code {name}}, and the last {@code {number}}.
+   */
   public record Routes(String product, String buy, String order) {}
 
   /**
-   * One process of the store.
+   * One node of the store.
    *
-   * @param id the id of an order replica, or null for another node
-   * @param runAgain the command for each start after a kill
-   * @param dir the working directory, relative to the file's folder and inside it
-   * @param orders the replica's file of orders, relative to the file's folder and inside it
+   * @param id the id of an order replica, or null for any other node
+   * @param runAgain the command that restarts the node after a kill
+   * @param dir the working directory, as a relative path inside the folder of the YAML file
+   * @param orders the file in which a replica stores its orders, as a relative path inside the
+   *     folder of the YAML file
    */
   public record Node(
       String name,
@@ -63,7 +72,7 @@ public record StoreFile(
     return url.getPort() < 0 ? 80 : url.getPort();
   }
 
-  /** The order replicas, from the lowest id to the highest. */
+  /** Returns the order replicas, from the lowest id to the highest. */
   public List<Node> replicas() {
     return nodes.stream()
         .filter(node -> node.id() != null)

@@ -29,13 +29,16 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.ToyctlException;
 
-/** Reads and checks the file of {@code toyctl grade}. */
+/** Reads and validates the YAML file that describes a store to {@code toyctl grade}. */
 public final class StoreFileReader {
   private static final String HINT = "toyctl grade --help";
   private static final BoundedInput INPUT = new BoundedInput("the description of a store", 1);
   private static final String PATH = "/[-\\w./?=&%~]*";
 
-  /** No other name is looked up, so the grader cannot send anything to another host. */
+  /**
+   * Matches the allowed URLs of the front end. The host must be {@code localhost} or a literal
+   * loopback address, so the grader cannot send anything to another host.
+   */
   private static final Pattern LOOPBACK =
       Pattern.compile(
           "http://(localhost|127(\\.(25[0-5]|2[0-4]\\d|1?\\d?\\d)){3}|\\[::1])(:\\d{1,5})?(/[-\\w./]*)?");
@@ -194,7 +197,7 @@ public final class StoreFileReader {
     }
   }
 
-  /** A part of the file, with its place for errors. */
+  /** One mapping of the YAML file, with its location in the file for use in error messages. */
   private record Keys(String place, Map<?, ? extends @Nullable Object> values) {
     ToyctlException error(String why) {
       return new ToyctlException(ExitCode.USAGE, place, TextTable.printable(why), HINT);

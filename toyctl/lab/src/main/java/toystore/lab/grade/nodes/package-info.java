@@ -1,4 +1,7 @@
-/** The file that describes a graded store, the copies of its folder, and its processes. */
+/**
+ * Reads the YAML file that describes a graded store, copies the store's folder, and runs its
+ * processes.
+ */
 @NullMarked
 package toystore.lab.grade.nodes;
 
