@@ -4,13 +4,16 @@ import java.util.List;
 import toystore.lab.chaos.PromiseReport;
 
 /**
- * The result of a run without one part of the store.
+ * The result of an experiment on a store from which one safety mechanism (a {@link MissingPart},
+ * such as fsync) was removed on purpose. The experiment should show that the store then breaks one
+ * of its documented guarantees, which are called promises.
  *
- * @param missing the part, in words
- * @param promise the promise that the store breaks without this part
- * @param evidence the findings which show that the store broke this promise
- * @param asExpected whether the store broke this promise, or, if no part was missing, whether the
- *     store kept all promises
+ * @param missing a description of the removed mechanism
+ * @param promise the promise that the store should break without this mechanism
+ * @param evidence the findings of the checks that show that the store broke this promise
+ * @param asExpected whether the store broke this promise. If nothing was removed, whether the store
+ *     kept all promises
+ * @param proof the complete report of the checks
  */
 public record MissingPartReport(
     String missing,
@@ -18,7 +21,7 @@ public record MissingPartReport(
     List<String> evidence,
     boolean asExpected,
     PromiseReport proof) {
-  /** The text contains at most this many findings. */
+  /** The maximum number of findings that {@link #text} lists. */
   private static final int SHOWN = 5;
 
   public MissingPartReport {
@@ -35,7 +38,7 @@ public record MissingPartReport(
         proof);
   }
 
-  /** The report as text, for a terminal. */
+  /** Returns the report as text for a terminal. */
   public String text() {
     return proof.text() + "\n\n" + conclusion();
   }

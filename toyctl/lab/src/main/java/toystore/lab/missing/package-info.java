@@ -1,6 +1,7 @@
 /**
- * Throwaway stores that lack one part, such as fsync, and the faults after which these stores break
- * a promise.
+ * Experiments that show why the store needs a safety mechanism, such as fsync. Each experiment
+ * starts a temporary store without the mechanism, and injects the faults that make this store break
+ * one of its guarantees.
  */
 @NullMarked
 package toystore.lab.missing;

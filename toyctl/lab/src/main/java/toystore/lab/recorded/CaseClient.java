@@ -22,7 +22,10 @@ import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 import toystore.settings.Topology.Node;
 
-/** Sends the requests of the recorded test cases, to the front end and directly to other nodes. */
+/**
+ * Sends the requests of a {@link RecordedCase}, either to the front end or directly to another
+ * node.
+ */
 public final class CaseClient {
   static final Duration TIMEOUT = Duration.ofSeconds(20);
 
@@ -61,12 +64,18 @@ public final class CaseClient {
     return config.nodes(Role.ORDER);
   }
 
-  /** The order replica with the highest id, which leads while all replicas run. */
+  /**
+   * Returns the order replica with the highest id. This replica is the leader while all replicas
+   * are running.
+   */
   Node preferredLeader() {
     return orderReplicas().getFirst();
   }
 
-  /** Reads from a node. Repeats the request while the node answers that it cannot answer now. */
+  /**
+   * Sends a GET request to a node. Retries while the node answers with status 503, for at most
+   * {@link #TIMEOUT}.
+   */
   Answer get(Node node, String path) throws IOException, InterruptedException {
     Deadline deadline = Deadline.in(TIMEOUT);
     while (true) {
@@ -79,8 +88,8 @@ public final class CaseClient {
   }
 
   /**
-   * Repeats a check until it passes or the time is up. On a busy machine, an election can change
-   * the leader and the health of the store for some seconds.
+   * Repeats a check until it passes, for at most {@link #TIMEOUT}. On a busy machine, an unplanned
+   * election can change the leader and the store's health status for some seconds.
    */
   void eventually(RecordedCase.Check check) throws IOException, InterruptedException {
     Deadline deadline = Deadline.in(TIMEOUT);
@@ -112,7 +121,8 @@ public final class CaseClient {
   /**
    * Sends a purchase to the front end.
    *
-   * @param path the path of purchases, which the reference system also accepts with a final slash
+   * @param path the URL path for purchases. It is a parameter because one test case also tries the
+   *     path with a trailing slash
    */
   Answer buy(String path, String name, long quantity) throws IOException, InterruptedException {
     return answer(
@@ -132,8 +142,9 @@ public final class CaseClient {
   }
 
   /**
-   * Sends a message as another node of the store would. Repeats the message while the node does not
-   * lead or cannot answer now.
+   * Sends an internal message to a node, as another node of the store would, and returns the
+   * answer. Retries while the node answers that it is not the leader or is temporarily unavailable,
+   * for at most {@link #TIMEOUT}.
    */
   public <A> A call(Node node, CallRequest<?, A> message) throws IOException, InterruptedException {
     Deadline deadline = Deadline.in(TIMEOUT);
@@ -147,7 +158,7 @@ public final class CaseClient {
     return message.answerIn(reply);
   }
 
-  /** Sends a message on a connection of its own. */
+  /** Opens a new connection to a node, sends one message, and returns the reply. */
   private NodeReply send(Node node, CallRequest<?, ?> message) throws IOException {
     try (Socket socket = new Socket()) {
       int millis = (int) TIMEOUT.toMillis();

@@ -3,7 +3,10 @@ package toystore.lab.recorded;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Signals that the store behaved differently from the reference system. */
+/**
+ * Signals that a {@link RecordedCase} has failed: the store behaved differently from the reference
+ * system, an earlier toy store whose answers this store must reproduce.
+ */
 public final class CaseFailedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -10,7 +10,11 @@ import toystore.internal.http.ApiPaths;
 import toystore.internal.id.Uuids;
 import toystore.internal.stored.catalog.Hold;
 
-/** The recorded cases of the catalog. A sale of the reference system is a hold in this store. */
+/**
+ * The {@link RecordedCase}s that test the catalog. They come from the reference system, an earlier
+ * toy store whose answers this store must reproduce. Where the reference system asks its catalog to
+ * sell units, these cases ask the catalog for a hold.
+ */
 final class CatalogCases {
   private static final String PART = "catalog";
 

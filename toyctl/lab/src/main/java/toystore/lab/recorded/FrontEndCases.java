@@ -8,11 +8,14 @@ import java.util.List;
 import toystore.internal.http.ApiPaths;
 import toystore.settings.Topology.Node;
 
-/** The recorded cases of the front end. */
+/**
+ * The {@link RecordedCase}s that test the front end. They come from the reference system, an
+ * earlier toy store whose answers this store must reproduce.
+ */
 final class FrontEndCases {
   private static final String PART = "front end";
 
-  /** More than the stock of any product. */
+  /** A quantity that exceeds the stock of every product. */
   static final int TOO_MANY = 900_000;
 
   static final long UNKNOWN_NUMBER = 987_654_321;
@@ -58,7 +61,7 @@ final class FrontEndCases {
     long before = store.quantity("Frisbee");
     store.buy("Frisbee", 2);
     expect("the quantity", store.quantity("Frisbee"), before - 2);
-    // The reference system uses the same path with a slash at its end.
+    // The reference system uses this path with a trailing slash, so that form must work too.
     expect("the status", store.buy(ApiPaths.ORDERS + "/", "Frisbee", 1).status(), 200);
   }
 

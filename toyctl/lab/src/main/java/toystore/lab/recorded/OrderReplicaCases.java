@@ -13,7 +13,7 @@ import toystore.internal.message.purchase.PurchaseRequest;
 import toystore.internal.time.Deadline;
 import toystore.settings.Topology.Node;
 
-/** The recorded cases of the order replicas. */
+/** The {@link RecordedCase}s that test the order replicas. */
 final class OrderReplicaCases {
   private static final String PART = "order replicas";
   private static final Duration POLL = Duration.ofMillis(20);
@@ -39,8 +39,8 @@ final class OrderReplicaCases {
   private static void read(CaseClient store) throws IOException, InterruptedException {
     long number = store.buy("Marbles", 1);
     for (Node replica : store.orderReplicas()) {
-      // A follower that lacks the order first does a linearizable read, so there is no need to
-      // poll.
+      // There is no need to poll. A follower that does not have the order yet catches up with the
+      // leader (a linearizable read) before it answers.
       CaseClient.Answer answer = store.get(replica, ApiPaths.ORDERS + "/" + number);
       expect("the status of " + replica.name(), answer.status(), 200);
       expect("the name", answer.text("/data/name"), "Marbles");

@@ -5,10 +5,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * One of the 19 test cases of the reference system. The last case, missed orders, is a part of
- * {@link RecordedExperiment}.
+ * One of the 19 test cases of the reference system, an earlier toy store whose answers this store
+ * must reproduce.
  *
- * @param part the part of the store that the case tests
+ * <p>The last case checks that a restarted replica gets the orders that it missed. It has no
+ * instance of this record, because {@link RecordedExperiment} checks it itself.
+ *
+ * @param part the component of the store that the case tests, such as "catalog"
  * @param name what the store must do, as a sentence
  */
 public record RecordedCase(String part, String name, Check check) {
@@ -23,7 +26,10 @@ public record RecordedCase(String part, String name, Check check) {
     void run(CaseClient store) throws IOException, InterruptedException;
   }
 
-  /** All cases except missed orders. They need a store with the shipped products. */
+  /**
+   * Returns all cases except the one about missed orders. The cases need a store with the sample
+   * products that come with the distribution.
+   */
   public static List<RecordedCase> all() {
     return Stream.of(FrontEndCases.all(), CatalogCases.all(), OrderReplicaCases.all())
         .flatMap(List::stream)

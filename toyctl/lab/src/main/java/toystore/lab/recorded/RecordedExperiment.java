@@ -30,8 +30,12 @@ import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.verify.Verifier;
 
 /**
- * Repeats the recorded experiment on a throwaway store, with the same purchases and crashes. Then
- * it runs the recorded test cases on the same store.
+ * Repeats an experiment that was recorded with the reference system, an earlier toy store whose
+ * answers this store must reproduce.
+ *
+ * <p>This class makes the recorded purchases and crashes on a {@link ThrowawayStore}, and compares
+ * the results with the recording. Then it runs the reference system's test cases ({@link
+ * RecordedCase}) on the same store.
  */
 public final class RecordedExperiment {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -53,7 +57,7 @@ public final class RecordedExperiment {
     this.client = new StoreCalls(new Transport(http, store.frontEnds(), 0), () -> null);
   }
 
-  /** A store with the products of the recorded experiment. */
+  /** Returns the plan for a store that starts with the same products as the recorded experiment. */
   public static ThrowawayStorePlan plan() {
     return ThrowawayStorePlan.minimal(0).withCatalog(RecordedRun.load().startCatalog());
   }
@@ -108,8 +112,9 @@ public final class RecordedExperiment {
         }
       }
       case RecordedRun.Kill kill -> {
-        // Two replicas suffice for a purchase, so the third one can lag. It would then miss more
-        // orders than it did in the recorded experiment.
+        // Waits until the replica has all orders so far. A purchase needs only two of the three
+        // replicas, so this replica may lag. If it were killed while it lags, it would miss more
+        // orders than in the recorded experiment.
         var _ = awaitOrders(store.config().node(kill.node()), bought);
         store.kill(List.of(kill.node()));
         listener.accept("killed " + kill.node() + ": " + kill.why());
@@ -141,7 +146,10 @@ public final class RecordedExperiment {
     }
   }
 
-  /** Reads each order and compares it, as the client of the reference system did at the end. */
+  /**
+   * Reads each order through the front end and compares it with the recorded order. The client of
+   * the reference system made the same check at the end of the experiment.
+   */
   private void readAllOrders() throws InterruptedException {
     for (ShortOrder order : recorded.finalOrders()) {
       Order read = Lookups.orderAtOnce(client, order.number(), TIMEOUT);
@@ -162,7 +170,10 @@ public final class RecordedExperiment {
     }
   }
 
-  /** The log of each replica, lowest id first. Waits until each replica has all orders. */
+  /**
+   * Returns the orders of each order replica, by replica name, with the lowest replica id first.
+   * Waits until each replica has all orders.
+   */
   private Map<String, List<ShortOrder>> logs() throws IOException, InterruptedException {
     Map<String, List<ShortOrder>> logs = new TreeMap<>();
     int count = recorded.finalOrders().size();
@@ -172,7 +183,10 @@ public final class RecordedExperiment {
     return logs;
   }
 
-  /** Waits until a replica has this number of orders or the time is up, and returns its orders. */
+  /**
+   * Waits until a replica has {@code count} orders or {@link #TIMEOUT} has passed, and returns the
+   * replica's orders.
+   */
   private List<ShortOrder> awaitOrders(Node node, int count)
       throws IOException, InterruptedException {
     Deadline deadline = Deadline.in(TIMEOUT);

@@ -9,10 +9,13 @@ import toystore.internal.http.ShortOrder;
 import toystore.toyctl.cluster.TextTable;
 
 /**
- * The result of {@link RecordedExperiment}.
+ * The result of {@link RecordedExperiment}, which repeats an experiment that was recorded with the
+ * reference system. The reference system is an earlier toy store whose answers this store must
+ * reproduce.
  *
- * @param recorded the order log at the end of the recorded experiment
- * @param logs the log of each order replica at the end of the repeated experiment
+ * @param recorded the orders that the reference system had at the end of the recorded experiment
+ * @param logs the orders that each order replica had at the end of the repeated experiment, by
+ *     replica name
  * @param findings the differences between the repeated and the recorded experiment
  */
 public record RecordedReport(
@@ -24,7 +27,8 @@ public record RecordedReport(
   /**
    * The result of one test case.
    *
-   * @param problem how the store behaved differently from the reference system, or null
+   * @param problem how the store behaved differently from the reference system, or null if the case
+   *     passed
    */
   public record CaseResult(String part, String name, @Nullable String problem) {
     String text() {
@@ -42,12 +46,16 @@ public record RecordedReport(
     findings = List.copyOf(findings);
   }
 
-  /** Whether the store behaved like the reference system. */
+  /** Returns whether the store behaved like the reference system. */
   public boolean holds() {
     return findings.isEmpty() && cases.stream().allMatch(result -> result.problem() == null);
   }
 
-  /** The logs of all replicas side by side, and the answers to the two questions. */
+  /**
+   * Returns the report as text. A table shows the orders of all replicas side by side. Below it,
+   * the text says how many test cases passed, whether clients could notice the crashes, and whether
+   * all replicas ended with the same orders.
+   */
   public String text() {
     Map<String, List<ShortOrder>> sorted = new TreeMap<>(logs);
     List<String> header = new ArrayList<>(List.of("ORDER", "RECORDED"));

@@ -12,7 +12,9 @@ import toystore.internal.codec.Json;
 import toystore.internal.http.ShortOrder;
 
 /**
- * The recorded experiment: its steps, and the state that the reference system had at the end.
+ * The recording of an experiment with the reference system, an earlier toy store whose answers this
+ * store must reproduce. It contains the steps of the experiment, and the orders and stock that the
+ * reference system had at the end.
  *
  * @param startCatalog the products at the beginning, as CSV text
  * @param finalStock the quantity of each product at the end
@@ -32,7 +34,7 @@ public record RecordedRun(
   /** An order replica is killed. */
   public record Kill(String node, String why) implements Step {}
 
-  /** An order replica is started, and the experiment waits until it serves. */
+  /** An order replica is started, and the experiment waits until the replica answers requests. */
   public record Start(String node, String why) implements Step {}
 
   public RecordedRun {
@@ -41,7 +43,7 @@ public record RecordedRun(
     finalStock = Map.copyOf(finalStock);
   }
 
-  /** The recorded experiment. */
+  /** Reads the recording from the resource {@code recorded-run.json}. */
   public static RecordedRun load() {
     try (InputStream in = RecordedRun.class.getResourceAsStream("recorded-run.json")) {
       return read(Json.tree(in.readAllBytes()));
@@ -65,7 +67,8 @@ public record RecordedRun(
     run.get("final_catalog")
         .properties()
         .forEach(product -> stock.put(product.getKey(), product.getValue().asLong()));
-    // All products of the recorded system refilled themselves.
+    // The reference system restocked all products automatically. So add the column "restock" to the
+    // CSV text, with the value "auto" for every product.
     String catalog =
         run.get("start_catalog")
             .asString()

@@ -1,12 +1,14 @@
 package toystore.lab.report;
 
-/** Chooses round numbers for the steps of charts. */
+/** Chooses a round length for the steps (time buckets) into which a chart divides its time axis. */
 public final class ChartScale {
   private static final int MAX_STEPS = 700;
 
   private ChartScale() {}
 
-  /** The smallest round number (1, 2 or 5 times a power of ten) that is not below the value. */
+  /**
+   * Returns the smallest round number (1, 2 or 5 times a power of ten) that is not below the value.
+   */
   private static double roundUp(double value) {
     double power = Math.pow(10, Math.floor(Math.log10(value)));
     return value <= power
@@ -14,16 +16,22 @@ public final class ChartScale {
         : value <= 2 * power ? 2 * power : value <= 5 * power ? 5 * power : 10 * power;
   }
 
-  /** The largest round number (1, 2 or 5 times a power of ten) that is not above the value. */
+  /**
+   * Returns the largest round number (1, 2 or 5 times a power of ten) that is not above the value.
+   */
   private static double roundDown(double value) {
     double power = Math.pow(10, Math.floor(Math.log10(value)));
     return value >= 5 * power ? 5 * power : value >= 2 * power ? 2 * power : power;
   }
 
   /**
-   * A chart divides its time into steps of this length, in milliseconds. The steps are so short
-   * that a gap of the given length contains a complete step. In a long chart, the steps can be
-   * longer, because the number of steps is limited.
+   * Returns the length of one step of a chart, in milliseconds. A step is at most half as long as
+   * {@code gapMs}, so such a gap covers at least one whole step and is visible. A long chart may
+   * get longer steps, because a chart has at most {@link #MAX_STEPS} steps.
+   *
+   * @param chartMs the length of the period that the chart shows
+   * @param gapMs the length of the shortest period without purchases that the chart should make
+   *     visible
    */
   public static long stepMs(long chartMs, double gapMs) {
     double fitting = roundDown(Math.max(1, gapMs / 2));

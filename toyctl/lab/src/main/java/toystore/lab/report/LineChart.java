@@ -5,11 +5,12 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A chart with several lines over the same values of one parameter.
+ * A line chart that shows how a measured quantity depends on one parameter. All lines have their
+ * points at the same values of the parameter.
  *
- * @param caption the content of the chart in words, also for people who cannot see the chart
- * @param quantity what the vertical axis shows, with its unit
- * @param parameter what the horizontal axis shows
+ * @param caption a description of the chart, which must also serve people who cannot see the chart
+ * @param quantity the label of the vertical axis, with its unit
+ * @param parameter the label of the horizontal axis
  * @param values the values of the parameter, as text
  * @param lines at most {@link #MAX_LINES} lines
  */

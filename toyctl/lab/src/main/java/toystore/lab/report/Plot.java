@@ -8,12 +8,15 @@ import toystore.internal.codec.Json;
 import toystore.toyctl.cluster.HtmlText;
 
 /**
- * Curves over one horizontal axis, which {@code plots.js} draws in the browser.
+ * Curves that share one horizontal axis. This record is embedded in the page as JSON, and {@code
+ * plots.js} draws the curves in the browser.
  *
- * @param x times in milliseconds, or the indexes of the labels
- * @param labels the text for each value of x; empty if these are times
- * @param logarithmic whether the values are milliseconds, on a logarithmic axis from 1 ms
- * @param marks the positions of dashed lines, from 0 (left) to 1 (right)
+ * @param x the horizontal coordinates of the points: either times in milliseconds, or indexes into
+ *     {@code labels}
+ * @param labels the label for each value of {@code x}; empty if these values are times
+ * @param logarithmic whether the vertical axis is logarithmic. The values of the curves are then
+ *     milliseconds, and the axis begins at 1 ms
+ * @param marks the positions of vertical dashed lines, from 0 (left edge) to 1 (right edge)
  */
 record Plot(
     List<Long> x,
@@ -24,7 +27,10 @@ record Plot(
   /** A line or a filled area. It is interrupted where a value is null. */
   record Curve(String name, boolean area, List<@Nullable Double> values) {}
 
-  /** A row of a figure, with the title and the legend beside the curves. */
+  /**
+   * Returns this plot as the HTML of one row of a {@link #figure}. The title and the legend are
+   * beside the curves.
+   */
   String html(String title) {
     StringBuilder legend = new StringBuilder();
     int line = 0;
@@ -41,7 +47,10 @@ record Plot(
         .formatted(HtmlText.escape(title), legend, data);
   }
 
-  /** A figure with these rows of HTML, above the name of their horizontal axis. */
+  /**
+   * Returns the HTML of a figure that has a caption, then the given rows of HTML, and then the
+   * label of their common horizontal axis.
+   */
   static String figure(String caption, String rows, String axis) {
     return """
     <figure><figcaption>%s</figcaption>
@@ -50,7 +59,10 @@ record Plot(
         .formatted(HtmlText.escape(caption), rows, HtmlText.escape(axis));
   }
 
-  /** The elements that draw all plots above them. They contain uPlot, so a report works offline. */
+  /**
+   * Returns the HTML script elements that draw the plots. They must follow all plots in the page.
+   * They embed the chart library uPlot, so a report works offline.
+   */
   static String scripts() {
     String version =
         ReportPage.resource("/META-INF/maven/org.webjars.npm/uplot/pom.properties")

@@ -14,29 +14,31 @@ import toystore.lab.check.AcknowledgementTimes.Step;
 import toystore.toyctl.cluster.HtmlText;
 
 /**
- * A chart of the rate and the latency of purchases, with a row for each fault.
+ * A chart of the rate and the latency of purchases over time. Below the curves, rows of bars show
+ * periods such as faults.
  *
- * @param caption the content of the chart in words, also for people who cannot see the chart
+ * @param caption a description of the chart, which must also serve people who cannot see the chart
  * @param origin the event at time 0, for example "the start of the experiment"
  * @param fromMs the time at the left end of the chart
- * @param stepMs the length of each step
- * @param steps the purchases that were acknowledged in each step
+ * @param stepMs the length of each step (time bucket) of the horizontal axis
+ * @param steps the number and the latency of the purchases that were acknowledged in each step
  * @param spans the periods that are shown below the curves; periods with the same name are in the
  *     same row
  */
 public record PurchaseChart(
     String caption, String origin, long fromMs, long stepMs, List<Step> steps, List<Span> spans) {
   /**
-   * A chart with more faults than this has no dashed lines, because so many lines would hide the
-   * curves.
+   * The maximum number of dashed lines that mark the beginnings of faults. A chart with more faults
+   * has no dashed lines at all, because they would hide the curves.
    */
   private static final int MAX_LINES = 60;
 
   /**
-   * A named period. Its times are in milliseconds since the origin of the chart.
+   * A named period that the chart shows as a bar. Its times are in milliseconds since the origin of
+   * the chart.
    *
-   * @param fault whether a fault was active; a dashed line in the curves marks the beginning of a
-   *     fault
+   * @param fault whether the period is a fault. A dashed line across the curves then marks its
+   *     beginning
    */
   public record Span(String name, double fromMs, double toMs, boolean fault) {}
 
@@ -85,7 +87,10 @@ public record PurchaseChart(
         List.of(curves));
   }
 
-  /** A value for the beginning of each step, and one for the end of the last step. */
+  /**
+   * Returns a curve with one point at the beginning of each step. An additional point repeats the
+   * last value at the end of the last step.
+   */
   private Plot.Curve curve(String name, boolean area, Function<Step, @Nullable Double> value) {
     List<@Nullable Double> values = new ArrayList<>(steps.stream().map(value).toList());
     values.add(values.isEmpty() ? null : values.getLast());

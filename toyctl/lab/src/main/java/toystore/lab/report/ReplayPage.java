@@ -40,7 +40,8 @@ public final class ReplayPage {
             "style-hash", hash(style),
             "script", script,
             "script-hash", hash(script),
-            // Otherwise, a text in the data could end the element that contains the data.
+            // Escapes "<". Otherwise a string in the JSON could close the HTML element that
+            // contains the JSON.
             "world", new String(Json.toJson(world), UTF_8).replace("<", "\\u003c"));
     return PLACE
         .matcher(ReportPage.resource("replay.html"))
@@ -49,7 +50,10 @@ public final class ReplayPage {
                 Objects.requireNonNull(parts.get(place.group(1)), place.group())));
   }
 
-  /** The hash with which the policy of the page allows an inline script or style. */
+  /**
+   * Returns the Base64 SHA-256 hash of an inline script or style. The page's Content Security
+   * Policy lists this hash to allow the script or style.
+   */
   private static String hash(String text) {
     try {
       byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8));

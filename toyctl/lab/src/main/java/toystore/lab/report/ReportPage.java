@@ -15,11 +15,11 @@ import toystore.toyctl.cluster.HtmlText;
 import toystore.toyctl.cluster.TextTable;
 
 /**
- * A self-contained HTML page about an experiment with faults.
+ * A self-contained HTML page that reports on an experiment with injected faults.
  *
- * @param holds whether all promises held
+ * @param holds whether the store kept all its promises (its documented guarantees)
  * @param conclusions the conclusions, one paragraph each
- * @param findings descriptions of the violations
+ * @param findings a description of each violation of a promise
  * @param sections the charts, tables and measurements, in the order of the page
  */
 public record ReportPage(
@@ -28,7 +28,10 @@ public record ReportPage(
     List<String> conclusions,
     List<String> findings,
     List<Section> sections) {
-  /** A list with more entries than this is folded until the reader opens it. */
+  /**
+   * The maximum number of entries of a section that {@link Section#foldIfLong} leaves open. A
+   * longer section is collapsed until the user opens it.
+   */
   private static final int MAX_OPEN_ENTRIES = 15;
 
   static final String STYLE =
@@ -91,7 +94,8 @@ public record ReportPage(
     }
 
     /**
-     * A section with lines over the time, of which the first is filled, and with marked moments.
+     * Returns a section with a chart of several lines over time. The area below the first line is
+     * filled. A vertical dashed line marks each time in {@code marksMs}.
      */
     public static Section overTime(
         String heading,
@@ -114,7 +118,7 @@ public record ReportPage(
           heading, false, Plot.figure(caption, plot.html(heading), "time since the start"));
     }
 
-    /** A section with a table and a note that explains the table. */
+    /** Returns a section with a table and a note that explains the table. */
     public static Section table(String heading, String note, TextTable table) {
       return new Section(
           heading,
@@ -126,7 +130,7 @@ public record ReportPage(
       return new Section(heading, false, "<pre>" + HtmlText.escape(text) + "</pre>");
     }
 
-    /** Folds this section if its number of entries is large. */
+    /** Returns this section, collapsed if it has more than {@code MAX_OPEN_ENTRIES} entries. */
     public Section foldIfLong(int entries) {
       return entries > MAX_OPEN_ENTRIES ? fold() : this;
     }
@@ -149,7 +153,10 @@ public record ReportPage(
     sections = List.copyOf(sections);
   }
 
-  /** Writes the page to a file, and the report as a JSON file into the same directory. */
+  /**
+   * Writes the page to {@code file}. Also writes {@code report} as JSON to a file with the same
+   * name and the extension {@code .json}.
+   */
   public static void write(Path file, Object report, ReportPage page) throws IOException {
     Path parent = file.toAbsolutePath().getParent();
     if (parent != null) {
@@ -159,7 +166,10 @@ public record ReportPage(
     Files.write(sibling(file, ".json"), Json.toJson(report));
   }
 
-  /** A file with the same name in the same directory, but with another ending. */
+  /**
+   * Returns the path of a file in the same directory and with the same name, but with another
+   * extension.
+   */
   public static Path sibling(Path file, String ending) {
     String name = String.valueOf(file.getFileName());
     int dot = name.lastIndexOf('.');
@@ -173,7 +183,11 @@ public record ReportPage(
                 holds ? "yes" : "no", holds ? "✔ All promises held." : "✘ A promise was broken."));
   }
 
-  /** The page with this HTML in place of the verdict below its title. */
+  /**
+   * Returns the HTML of the page with a custom verdict below the title.
+   *
+   * @param verdict HTML that replaces the usual line about whether all promises held
+   */
   public String html(String verdict) {
     return """
     <!doctype html>

@@ -14,8 +14,9 @@ import toystore.db.raft.core.TermLimit;
 import toystore.db.raft.log.InMemoryEntryLog;
 
 /**
- * Messages that no correct member sends, with random content. A member must refuse each of them
- * without any effect.
+ * Sends random Raft messages that no correct member would send, such as messages from an unknown
+ * sender or with an impossible term. Checks that the receiver refuses each message and does not
+ * change its state.
  */
 final class ImpossibleMessages {
   private final Random random;
@@ -51,9 +52,9 @@ final class ImpossibleMessages {
   }
 
   /**
-   * Sends one message, and checks that the receiver refuses it.
+   * Sends one impossible message, and checks that the receiver refuses it.
    *
-   * @param other the name of another member, which the message may contain
+   * @param other the name of another member, which may be used as the sender of the message
    */
   void send(SimulatedMember receiver, String other, long now) {
     Snapshot before = Snapshot.of(receiver);

@@ -22,29 +22,40 @@ import toystore.db.raft.log.InMemoryEntryLog;
 import toystore.lab.simulation.SimulatedAction.Kind;
 
 /**
- * A group of members that run {@link Raft}, with simulated messages, clocks, disks and crashes.
- * Messages arrive in any order, twice or never. A partition may divide the group. Clocks advance at
- * any time. A process can crash at any step, and restarts with its durable data. Members delete the
- * first entries of their logs, and receive messages that no correct member sends. After each step,
- * the simulation checks the safety properties of Raft.
+ * Simulates a group of members that run {@link Raft}, including their messages, clocks, disks and
+ * crashes. After each random step, the simulation checks the safety properties of Raft.
+ *
+ * <p>A message can arrive out of order, twice or never. A network partition can divide the group.
+ * The clock can advance at any time. A member's process can crash at any step, and then restarts
+ * with its durable data. Members delete old entries from their Raft logs. They also receive
+ * messages that no correct member would send.
  */
 final class RaftSimulation {
   private static final int RECOVERY_STEPS = 4_000;
 
-  /** A mistake that all members of a simulation make, to test that the simulation detects it. */
+  /**
+   * A deliberate bug that all members of a simulation have. Tests use it to show that the
+   * simulation detects the bug.
+   */
   enum Mistake {
     NONE,
     FORGETS_VOTES,
     ACKNOWLEDGES_BEFORE_SYNC,
     COUNTS_OWN_LOG_BEFORE_SYNC,
 
-    /** A leader counts responses to requests that it sent before a read began. */
+    /**
+     * To confirm its leadership for a read, a leader also accepts responses to requests that it
+     * sent before the read began.
+     */
     COUNTS_EARLIER_REQUESTS,
 
     /** A leader allows reads before it has committed an entry of its own term. */
     READS_BEFORE_OWN_COMMIT,
 
-    /** A leader in a group of five considers itself and one follower as a majority for a read. */
+    /**
+     * A leader in a group of five treats itself and one follower as a majority when it confirms its
+     * leadership for a read.
+     */
     TRUSTS_ONE_FOLLOWER
   }
 
@@ -54,12 +65,16 @@ final class RaftSimulation {
     /**
      * Sends a response.
      *
-     * @param request the request, or null if the leader only said where its log begins
+     * @param request the request that is answered, or null if the response answers the leader's
+     *     notice of the first index in its Raft log
      */
     void send(@Nullable AppendEntries request, AppendEntriesResponse response);
   }
 
-  /** Average number of clock steps, crashes and lost messages per hundred other steps. */
+  /**
+   * How often faults happen: the average numbers of clock advances, crashes and lost messages per
+   * hundred other steps.
+   */
   private record FaultRates(int clockSteps, int crashes, int losses) {}
 
   private final Random random;
@@ -71,26 +86,29 @@ final class RaftSimulation {
   private final SimulatedReads reads;
   private final ImpossibleMessages impossible;
 
-  /** Null if the members of the group never change. */
+  /** Adds and removes members at random. Null if the membership of the group is fixed. */
   private final @Nullable SimulatedChanges changes;
 
-  /** The members on one side of a network partition; empty if there is none. */
+  /** The members on one side of the network partition; empty if there is no partition. */
   private List<SimulatedMember> cutOff = List.of();
 
   private long now;
   private long proposals;
 
-  /** Creates a group whose members never change. */
+  /** Creates a group with a fixed membership. */
   RaftSimulation(long seed, int size, Mistake mistake) {
     this(seed, size, 0, mistake, SimulatedChanges.Mistake.NONE, action -> {});
   }
 
-  /** Creates a group whose members never change, and that an observer watches. */
+  /** Creates a group with a fixed membership, and reports each action to the observer. */
   RaftSimulation(long seed, int size, SimulationObserver observer) {
     this(seed, size, 0, Mistake.NONE, SimulatedChanges.Mistake.NONE, observer);
   }
 
-  /** Creates a group to which this many other members may be added. Any member may be removed. */
+  /**
+   * Creates a group whose membership changes. The group starts with {@code size} members, and
+   * {@code spare} further members may be added. Any member may be removed.
+   */
   RaftSimulation(long seed, int size, int spare, SimulatedChanges.Mistake mistake) {
     this(seed, size, spare, Mistake.NONE, mistake, action -> {});
   }
@@ -103,8 +121,8 @@ final class RaftSimulation {
       SimulatedChanges.Mistake changeMistake,
       SimulationObserver observer) {
     this.observer = observer;
-    // For seeds in sequence, the first numbers of a Random hardly differ. All simulations would
-    // then have the same fault rates.
+    // Scrambles the seed. With consecutive seeds, the first numbers of a Random hardly differ, so
+    // all simulations would get the same fault rates.
     this.random = new Random(new SplittableRandom(seed).nextLong());
     this.faults =
         new FaultRates(
@@ -133,12 +151,12 @@ final class RaftSimulation {
             : new SimulatedChanges(members, group, random, network, reads, changeMistake);
   }
 
-  /** The number of entries that were committed. */
+  /** Returns the number of entries that were committed. */
   int committedCount() {
     return safety.committedCount();
   }
 
-  /** The number of changes of the members that leaders have proposed. */
+  /** Returns the number of membership changes that leaders have proposed. */
   int changeCount() {
     return changes == null ? 0 : changes.proposedCount();
   }
@@ -147,7 +165,10 @@ final class RaftSimulation {
     return members;
   }
 
-  /** The members on one side of a network partition; empty if there is none. */
+  /**
+   * Returns the members on one side of the network partition, or an empty list if there is no
+   * partition.
+   */
   List<SimulatedMember> cutOff() {
     return cutOff;
   }
@@ -156,7 +177,7 @@ final class RaftSimulation {
     return network;
   }
 
-  /** The simulated time. */
+  /** Returns the simulated time. */
   long now() {
     return now;
   }
@@ -170,7 +191,10 @@ final class RaftSimulation {
     return members.get(random.nextInt(members.size()));
   }
 
-  /** One of the members that act as leader, or any member if there is none. */
+  /**
+   * Returns a random member that considers itself the leader. If there is no such member, returns
+   * any member.
+   */
   private SimulatedMember anyLeader() {
     List<SimulatedMember> leaders = members.stream().filter(SimulatedMember::isLeader).toList();
     return leaders.isEmpty() ? anyMember() : leaders.get(random.nextInt(leaders.size()));
@@ -233,14 +257,21 @@ final class RaftSimulation {
     }
   }
 
-  /** Two leaders that change the members at the same time are the most difficult case. */
+  /**
+   * Makes a member start an election at once, without waiting for its timeout. This is called after
+   * a membership change, to provoke the most difficult case: two leaders that change the membership
+   * at the same time.
+   */
   private void startElection(SimulatedMember candidate) {
     if (!candidate.isLeader() && candidate.raft().mayLead()) {
       requestVotes(candidate, candidate.raft().startElection(now));
     }
   }
 
-  /** Otherwise, most simulations would end before leaders have committed several changes. */
+  /**
+   * Runs additional replication steps and delivers an additional message. Without these steps, most
+   * simulations would end before leaders have committed several membership changes.
+   */
   private void replicateOften() {
     SimulatedMember leader = anyLeader();
     if (leader.isLeader() && random.nextInt(3) == 0) {
@@ -267,7 +298,8 @@ final class RaftSimulation {
   private void checkTimeouts(SimulatedMember member) {
     Raft raft = member.raft();
     if (member.isLeader()) {
-      // A process may stand still, so a leader often notices late that it is isolated.
+      // An isolated leader steps down at only one in 20 checks. This models a real leader whose
+      // process is paused, and which therefore notices its isolation late.
       if (!raft.followerProgress().heardFromMajority(now, SimulatedMember.MAX_TIMEOUT)
           && random.nextInt(20) == 0) {
         raft.stepDown(now, now + SimulatedMember.MAX_TIMEOUT);
@@ -280,7 +312,10 @@ final class RaftSimulation {
     }
   }
 
-  /** Sends a request. The greeting of the connection introduces the sender first. */
+  /**
+   * Sends a request. Before the receiver handles the request, it learns that the sender is a
+   * member. In a real group, the receiver learns this from the handshake that opens the connection.
+   */
   private void sendRequest(
       SimulatedMember from, SimulatedMember to, SimulatedMessage content, Runnable arrival) {
     network.sendRequest(
@@ -319,7 +354,9 @@ final class RaftSimulation {
       }
     }
     if (request.preVote() && random.nextInt(20) == 0) {
-      // The leader sent TimeoutNow, or the member noticed that the leader's process has ended.
+      // Sometimes starts the election without waiting for the pre-vote. A real member does this
+      // when the leader sends it TimeoutNow, or when it notices that the leader's process has
+      // ended.
       requestVotes(candidate, candidate.raft().startElection(now));
     }
   }
@@ -364,7 +401,11 @@ final class RaftSimulation {
     }
   }
 
-  /** Sends entries from the follower's next index, or sometimes from an arbitrary index. */
+  /**
+   * Makes a leader send AppendEntries to a follower. The entries usually begin at the follower's
+   * next index, and sometimes at a random index. If the leader has already deleted these entries,
+   * it calls {@link #sendInstallState} instead.
+   */
   private void replicate(SimulatedMember leader, SimulatedMember follower) {
     if (!leader.isLeader()
         || !leader.raft().followers().contains(follower.member())
@@ -399,8 +440,9 @@ final class RaftSimulation {
   }
 
   /**
-   * Makes the leader notify the follower that the leader's log begins after the end of the
-   * follower's log.
+   * Makes the leader tell the follower that the leader's Raft log begins at {@code firstIndex},
+   * which is after the end of the follower's Raft log. If the follower needs the earlier entries,
+   * it installs a copy of the leader's state machine.
    */
   private void sendInstallState(
       SimulatedMember leader, SimulatedMember follower, long firstIndex, ResponseSender sender) {
@@ -419,8 +461,9 @@ final class RaftSimulation {
   }
 
   /**
-   * Lets a member fetch the state of another member. In a real group, the notice of a leader causes
-   * this. But the fetch takes time, so the state may already contain entries of a later leader.
+   * Makes a member install a copy of the state machine of any other member, without a notice from a
+   * leader. In a real group, a leader's notice starts the transfer. But the transfer takes time, so
+   * the copy may already contain entries of a later leader.
    */
   private void installState(SimulatedMember receiver, SimulatedMember source) {
     if (!receiver.isLeader()) {
@@ -452,7 +495,10 @@ final class RaftSimulation {
 
   // Liveness
 
-  /** Runs without faults, and requires that all members agree within a bounded number of steps. */
+  /**
+   * Continues the simulation without faults. Fails unless, within {@link #RECOVERY_STEPS} steps,
+   * the group has a leader and all its members have committed the leader's whole Raft log.
+   */
   void recover() {
     cutOff = List.of();
     observer.observe(new SimulatedAction.EndFaults());

@@ -5,9 +5,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happened in one simulation, step by step.
+ * The step-by-step recording of one run (a "world") of a {@link RaftSimulation}.
  *
- * @param seed the seed, which decides everything that happened
+ * @param seed the random seed, which determines the whole run
  * @param members the names of the members
  */
 public record RecordedWorld(long seed, List<String> members, List<Step> steps) {
@@ -16,12 +16,12 @@ public record RecordedWorld(long seed, List<String> members, List<Step> steps) {
     steps = List.copyOf(steps);
   }
 
-  /** The number of steps with this event. */
+  /** Returns the number of steps in which this event happened. */
   public long count(Event event) {
     return steps.stream().filter(step -> step.events().contains(event)).count();
   }
 
-  /** The number of entries that were committed. */
+  /** Returns the number of entries that were committed. */
   public long committedCount() {
     return 1
         + steps.stream()
@@ -31,7 +31,10 @@ public record RecordedWorld(long seed, List<String> members, List<Step> steps) {
             .orElse(-1);
   }
 
-  /** Events that a reader searches for. */
+  /**
+   * The kinds of important events. The page that replays a recording lets the user jump to the next
+   * event of each kind.
+   */
   public enum Event {
     /** A member starts an election or becomes the leader. */
     ELECTION,
@@ -42,16 +45,17 @@ public record RecordedWorld(long seed, List<String> members, List<Step> steps) {
   }
 
   /**
-   * One step, and what it has changed.
+   * One step of the simulation, with the changes that it caused.
    *
    * @param text what happened, in one sentence
-   * @param time the simulated time, in units of a tenth of the shortest election timeout
-   * @param member the member that acted, or null
-   * @param changed the members whose state has changed, with their new state
+   * @param time the simulated time; ten units are the shortest election timeout
+   * @param member the member that acted, or null if the step belongs to no member
+   * @param changed the new state of each member whose state has changed
    * @param sent the messages that were sent
-   * @param gone the numbers of the messages that have arrived or were lost
-   * @param cutOff the members that cannot exchange messages with the others; empty if there is no
-   *     partition
+   * @param gone the {@link SentMessage#number} of each message that arrived or was lost in this
+   *     step
+   * @param cutOff the members that cannot exchange messages with the remaining members; empty if
+   *     there is no partition
    */
   public record Step(
       String text,
@@ -70,11 +74,13 @@ public record RecordedWorld(long seed, List<String> members, List<Step> steps) {
    * The state of a member.
    *
    * @param role follower, candidate or leader
-   * @param syncedIndex index of the last log entry that is durable
+   * @param syncedIndex index of the last entry of the Raft log that is durable
    * @param appliedIndex index of the last entry that the state machine has applied
    * @param savedIndex index of the last entry whose effect is durable in the state machine
-   * @param confirming whether the member syncs its log for a request that it has not answered yet
-   * @param firstIndex index of the first entry in {@code log}; the member has deleted earlier ones
+   * @param confirming whether the member has handled an AppendEntries request, and must still sync
+   *     its Raft log and send the response
+   * @param firstIndex index of the first entry in {@code log}; the member has deleted all earlier
+   *     entries
    */
   public record MemberState(
       String name,
@@ -99,10 +105,10 @@ public record RecordedWorld(long seed, List<String> members, List<Step> steps) {
   }
 
   /**
-   * An entry of a log.
+   * An entry of a Raft log.
    *
-   * @param command the number of the command, or null for the entry with which a leader begins its
-   *     term
+   * @param command the number of the command, or null for the empty entry with which a leader
+   *     begins its term
    */
   public record Entry(long term, @Nullable Long command) {}
 }

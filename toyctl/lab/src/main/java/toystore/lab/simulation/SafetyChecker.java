@@ -10,15 +10,22 @@ import toystore.db.log.LogPosition;
 import toystore.db.raft.core.LogEntry;
 import toystore.db.raft.log.InMemoryEntryLog;
 
-/** Checks the safety properties of Raft (§5.2 to §5.4, figure 3) in a simulation. */
+/**
+ * Checks the safety properties of Raft in a simulation (§5.2 to §5.4 and figure 3 of the Raft
+ * paper).
+ */
 final class SafetyChecker {
   private final LongSupplier clock;
   private final Map<Long, String> leaderOfTerm = new HashMap<>();
 
-  /** Every entry that any member knows to be committed. */
+  /** Every entry that at least one member has treated as committed, by index. */
   private final Map<Long, LogEntry> committed = new HashMap<>();
 
-  /** For each committed entry, a term in which it was committed, or a later one. */
+  /**
+   * For the index of each committed entry, an upper bound of the term in which the entry was
+   * committed. The bound is the current term of the first member that was seen to treat the entry
+   * as committed.
+   */
   private final Map<Long, Long> committedInTerm = new HashMap<>();
 
   private long lastCommitted = -1;
@@ -31,14 +38,17 @@ final class SafetyChecker {
     return committed.size();
   }
 
-  /** The index of the last entry that was committed, or -1. */
+  /** Returns the index of the last committed entry, or -1 if no entry is committed. */
   long lastCommitted() {
     return lastCommitted;
   }
 
   /**
-   * Checks Election Safety and Leader Completeness. If votes arrive late, a member can become the
-   * leader of a term although a later leader has already committed entries. It need not have these.
+   * Checks Election Safety and Leader Completeness for a newly elected leader.
+   *
+   * <p>The leader must have only the entries that were committed in earlier terms. If its votes
+   * arrive late, a member can win an old term after the leader of a later term has already
+   * committed entries. The member need not have those entries.
    */
   void checkNewLeader(SimulatedMember leader) {
     long term = leader.raft().term();
@@ -86,8 +96,10 @@ final class SafetyChecker {
           log.lastPosition().term() <= member.vote().term(),
           () -> member.name() + " has an entry of a later term than " + member.vote());
     }
-    // While the members change, the leader's list may not have reached any other member. Then only
-    // Leader Completeness shows whether a committed entry can be lost.
+    // Checks that each committed entry is durable on a majority, but only if the membership is
+    // fixed. During a membership change, the leader's new member list may not have reached any
+    // other member, so there is no single majority to check. In that case, only the check of Leader
+    // Completeness shows whether a committed entry can be lost.
     if (members.stream().allMatch(member -> member.log().recordedMembers() == null)) {
       for (long i = persistedByMajority(members) + 1; i <= lastCommitted; i++) {
         LogEntry entry = committed.get(i);
@@ -107,7 +119,10 @@ final class SafetyChecker {
         () -> member.name() + " " + action + " " + entry + ", but " + known + " was committed");
   }
 
-  /** The index up to which the durable states of a majority contain all entries. */
+  /**
+   * Returns the highest index up to which a majority of the members have applied all entries and
+   * made their state machines durable.
+   */
   private static long persistedByMajority(List<SimulatedMember> members) {
     long[] persisted =
         members.stream().mapToLong(member -> member.persisted().index()).sorted().toArray();
@@ -130,7 +145,10 @@ final class SafetyChecker {
         2 * count > members.size(), () -> entry + " is committed, but durable only on " + found);
   }
 
-  /** The message is a supplier, because most checks succeed and need no text. */
+  /**
+   * Throws an {@link AssertionError} if the condition is false. The message is a supplier, because
+   * most checks succeed and need no text.
+   */
   void require(boolean condition, Supplier<String> message) {
     if (!condition) {
       throw new AssertionError(message.get() + ", at time " + clock.getAsLong());

@@ -4,7 +4,9 @@ import org.jspecify.annotations.Nullable;
 
 /** One action in a simulation. Each action changes at most one member. */
 sealed interface SimulatedAction {
-  /** The only member that this action can change, or null. */
+  /**
+   * Returns the only member that this action can change, or null if the action changes no member.
+   */
   default @Nullable SimulatedMember actor() {
     return switch (this) {
       case ByMember(var _, SimulatedMember member) -> member;
@@ -14,12 +16,15 @@ sealed interface SimulatedAction {
     };
   }
 
-  /** What a member does without a message. */
+  /** The actions that a member takes on its own, rather than on the arrival of a message. */
   enum Kind {
     /** The member crashes, and restarts with its durable data. */
     CRASH,
 
-    /** The member syncs its log and sends the response to its leader. */
+    /**
+     * A follower syncs its Raft log, and then sends its pending AppendEntries response to the
+     * leader.
+     */
     CONFIRM,
 
     /** The leader sends a request to a follower. */
@@ -38,18 +43,19 @@ sealed interface SimulatedAction {
   /**
    * A message arrives.
    *
-   * @param dropped whether the process that the message was for has ended
+   * @param dropped whether the message is discarded, because it is a response and its receiver has
+   *     crashed since sending the request
    */
   record Delivery(SimulatedNetwork.Message message, boolean dropped) implements SimulatedAction {}
 
   record Loss(SimulatedNetwork.Message message) implements SimulatedAction {}
 
-  /** A member fetches the state of another member. */
+  /** A member installs a copy of the state machine of the member {@code source}. */
   record FetchState(SimulatedMember member, SimulatedMember source) implements SimulatedAction {}
 
   /** A partition begins, changes or ends. */
   record ChangePartition() implements SimulatedAction {}
 
-  /** From now on, there are no more faults. */
+  /** The simulation stops injecting faults. */
   record EndFaults() implements SimulatedAction {}
 }

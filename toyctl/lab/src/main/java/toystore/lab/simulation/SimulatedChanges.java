@@ -10,25 +10,31 @@ import toystore.db.raft.core.MemberList;
 import toystore.db.raft.core.Raft;
 
 /**
- * Random changes of the members in a simulation. Leaders add and remove members at any time.
- * Members that do not know the members of the group ask other members.
+ * Makes random membership changes in a {@link RaftSimulation}. Leaders add and remove members at
+ * any time. A member that does not know the group's member list asks the other members for it.
  */
 final class SimulatedChanges {
-  /** A mistake that all members make, to test that the simulation detects it. */
+  /**
+   * A deliberate bug that all members have. Tests use it to show that the simulation detects the
+   * bug.
+   */
   enum Mistake {
     NONE,
 
-    /** A leader changes the members again before the previous change is committed. */
+    /** A leader begins a membership change before the previous change is committed. */
     TWO_CHANGES_AT_ONCE,
 
-    /** A leader changes the members before it has committed an entry of its own term. */
+    /** A leader changes the membership before it has committed an entry of its own term. */
     CHANGES_BEFORE_OWN_COMMIT,
 
-    /** A candidate needs only a majority of the members before the last change. */
+    /**
+     * A candidate also wins with a majority of the old member list, which was valid before the last
+     * membership change.
+     */
     COUNTS_EARLIER_MAJORITY
   }
 
-  /** The number of committed entries that a new member may lack when it is added. */
+  /** The maximum number of committed entries that a new member may lack when it is added. */
   private static final int MAX_BEHIND = 3;
 
   private final List<SimulatedMember> members;
@@ -56,7 +62,10 @@ final class SimulatedChanges {
     }
   }
 
-  /** Sometimes changes the members of the group, and returns whether a leader has done so. */
+  /**
+   * Runs one random step, in which {@code leader} sometimes adds or removes a member. Returns
+   * whether the leader's member list has changed.
+   */
   boolean step(SimulatedMember leader, SimulatedMember other, long now) {
     MemberList before = leader.raft().members();
     if (leader.isLeader() && leader != other && random.nextInt(15) == 0) {
@@ -70,7 +79,11 @@ final class SimulatedChanges {
     return changed;
   }
 
-  /** Usually returns the member that is catching up, so that the leader adds it. */
+  /**
+   * Chooses the member that the leader tries to add or remove. If the leader has a learner (a
+   * future member that is catching up), usually returns the learner, so that it gets added.
+   * Otherwise returns {@code other}.
+   */
   private Member learnerOf(Raft leader, Member other) {
     Member last = leader.followers().isEmpty() ? other : leader.followers().getLast();
     return leader.members().contains(last.name()) || random.nextInt(4) == 0 ? other : last;
@@ -105,7 +118,7 @@ final class SimulatedChanges {
     };
   }
 
-  /** The number of changes that leaders have proposed. */
+  /** Returns the number of membership changes that leaders have proposed. */
   int proposedCount() {
     return proposed;
   }
@@ -117,7 +130,7 @@ final class SimulatedChanges {
         && candidate.hasMajorityOf(lists.get(lists.size() - 2));
   }
 
-  /** Lets all members ask for the members of the group if they do not know them. */
+  /** Makes each member that does not know the group's member list ask the other members for it. */
   void learnMembers() {
     members.forEach(this::learnMembers);
   }

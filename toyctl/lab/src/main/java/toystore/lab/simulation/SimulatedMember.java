@@ -22,7 +22,11 @@ import toystore.db.raft.core.ReadRounds;
 import toystore.db.raft.core.RequestVote;
 import toystore.db.raft.log.InMemoryEntryLog;
 
-/** A member that runs {@link Raft} in a simulation, with its log, its vote and its state. */
+/**
+ * A member that runs {@link Raft} in a simulation, with its Raft log, its vote and its state
+ * machine. The state machine has no data. It is represented only by the position of the last entry
+ * that it has applied.
+ */
 final class SimulatedMember {
   static final long MIN_TIMEOUT = 10;
   static final long MAX_TIMEOUT = 20;
@@ -73,7 +77,10 @@ final class SimulatedMember {
     this.reads = new ReadRounds<>(raft.members(), member.name());
   }
 
-  /** Restarts this member with a log that records these members. */
+  /**
+   * Records the given member lists in this member's Raft log, and restarts Raft so that it uses
+   * them.
+   */
   void startWith(MemberHistory members) {
     log.recordMembers(members);
     raft = newRaft();
@@ -108,27 +115,30 @@ final class SimulatedMember {
     return log;
   }
 
-  /** The durable term and vote. */
+  /** Returns the durable term and vote. */
   PersistentState vote() {
     return vote;
   }
 
-  /** How often this member has restarted. */
+  /** Returns how often this member has restarted. */
   int incarnation() {
     return incarnation;
   }
 
-  /** The position up to which the state is durable. */
+  /** Returns the position of the last entry whose effect is durable in the state machine. */
   LogPosition persisted() {
     return persisted;
   }
 
-  /** The position of the last entry that the state contains. */
+  /** Returns the position of the last entry that the state machine has applied. */
   LogPosition applied() {
     return applied;
   }
 
-  /** Whether this member has accepted or rejected a request, but has not sent the response yet. */
+  /**
+   * Returns whether this member has accepted or rejected an AppendEntries request, but has not sent
+   * the response yet.
+   */
   boolean isConfirming() {
     return pendingConfirmation != null;
   }
@@ -145,7 +155,8 @@ final class SimulatedMember {
     }
     log.crash(random);
     applied = persisted;
-    // As in RaftLog.open, an empty log replaces a log that conflicts with the state.
+    // Empties the Raft log if it ends before the state machine's last durable entry, or has a
+    // different term at that index. RaftLog.open does the same in a real member.
     if (persisted.index() > log.lastIndex()
         || (persisted.index() >= log.base().index()
             && log.termAt(persisted.index()) != persisted.term())) {
@@ -159,8 +170,8 @@ final class SimulatedMember {
   }
 
   /**
-   * Whether the entry with this index and term would survive a crash now, in the log or in the
-   * durable state.
+   * Returns whether the entry with this index and term would survive a crash now, either in the
+   * Raft log or in the durable state machine.
    */
   boolean hasDurably(long index, long term) {
     return persisted.index() >= index
@@ -175,7 +186,7 @@ final class SimulatedMember {
     }
   }
 
-  /** Applies each committed entry that is also durable in this member's own log. */
+  /** Applies each committed entry that is also durable in this member's own Raft log. */
   void apply(SafetyChecker safety) {
     long end = Math.min(raft.commitIndex(), Math.max(log.synced(), applied.index()));
     while (applied.index() < end) {
@@ -185,14 +196,17 @@ final class SimulatedMember {
     }
   }
 
-  /** Makes the applied state durable. */
+  /** Makes the state machine durable, with all entries that it has applied. */
   void persist() {
     if (applied.index() > persisted.index()) {
       persisted = applied;
     }
   }
 
-  /** Deletes a random number of log entries whose changes the durable state contains. */
+  /**
+   * Deletes a random number of entries from the beginning of the Raft log. Deletes only entries
+   * whose effects are durable in the state machine.
+   */
   void purgeLog() {
     long upTo = Math.min(persisted.index(), log.lastIndex());
     if (upTo > log.base().index()) {
@@ -200,7 +214,10 @@ final class SimulatedMember {
     }
   }
 
-  /** Replaces the state with the state of another member, if the other member is ahead. */
+  /**
+   * Replaces this member's state machine with a copy of the source's state machine, if the source
+   * has applied more entries.
+   */
   void installFrom(SimulatedMember source) {
     LogPosition position = source.applied;
     if (position.index() > applied.index()) {
@@ -213,8 +230,9 @@ final class SimulatedMember {
   // Followers
 
   /**
-   * Appends the entries of a request, and prepares the response. The response is sent by {@link
-   * #confirm}. A member handles one request at a time, and drops all other requests.
+   * Appends the entries of a request and prepares the response, which {@link #confirm} sends later.
+   * A member handles one request at a time, so it drops a request that arrives while a response is
+   * pending.
    */
   void append(AppendEntries request, RaftSimulation.ResponseSender sender) {
     if (pendingConfirmation != null) {
@@ -232,7 +250,10 @@ final class SimulatedMember {
         };
   }
 
-  /** Syncs the log, and sends the response that waits for this sync. */
+  /**
+   * Syncs the Raft log and sends the response that {@link #append} has prepared. Does nothing if no
+   * response is pending.
+   */
   void confirm() {
     Runnable confirmation = pendingConfirmation;
     if (confirmation != null) {
@@ -242,7 +263,7 @@ final class SimulatedMember {
     }
   }
 
-  /** The request whose entries this member has accepted but not yet synced, or null. */
+  /** Returns the request whose entries this member has accepted but not yet synced, or null. */
   @Nullable AppendEntries unconfirmedRequest() {
     return unconfirmedRequest;
   }
@@ -260,7 +281,10 @@ final class SimulatedMember {
     votesFrom.add(voter);
   }
 
-  /** Whether this is the latest request of this member, so that responses to it count. */
+  /**
+   * Returns whether this is the latest vote request of this member. Only votes for the latest
+   * request are counted.
+   */
   boolean isLatestRequest(RequestVote request) {
     return request.equals(voteRequest);
   }
@@ -286,7 +310,10 @@ final class SimulatedMember {
     return reads;
   }
 
-  /** Adapts the reads to a changed list of members, and returns the reads that have ended. */
+  /**
+   * Updates this leader's waiting linearizable reads if its member list has changed. Returns the
+   * reads that no longer have to wait, because the responses so far are a majority of the new list.
+   */
   List<SimulatedReads.Read> adaptReads() {
     if (!isLeader() || membersOfReads.equals(raft.members())) {
       return List.of();
@@ -295,12 +322,12 @@ final class SimulatedMember {
     return reads.membersChanged(membersOfReads, name());
   }
 
-  /** The last term in which this process was elected, or -1. */
+  /** Returns the last term in which this member was elected since its last restart, or -1. */
   long leaderTerm() {
     return leaderTerm;
   }
 
-  /** The index of the first entry in the next request to this follower. */
+  /** Returns the index of the first entry in the next request to this follower. */
   long nextIndex(SimulatedMember follower) {
     return nextIndex.getOrDefault(follower, log.lastIndex() + 1);
   }

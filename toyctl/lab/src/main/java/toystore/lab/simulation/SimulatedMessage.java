@@ -18,18 +18,25 @@ sealed interface SimulatedMessage {
   /**
    * A follower's response to a leader.
    *
-   * @param request the request, or null if the leader sent a {@link StateNotice}
+   * @param request the request that is answered, or null if the response answers a {@link
+   *     StateNotice}
    */
   record EntriesResponse(@Nullable AppendEntries request, AppendEntriesResponse response)
       implements SimulatedMessage {}
 
-  /** A leader tells a follower that the leader's log begins at this index. */
+  /**
+   * A leader tells a follower that the leader's Raft log begins at this index. A follower that
+   * needs earlier entries must install a copy of the leader's state machine.
+   */
   record StateNotice(long firstIndex) implements SimulatedMessage {}
 
-  /** A follower asks its leader for the commit index, because a client reads. */
+  /**
+   * A follower asks its leader for the commit index, which the follower needs for a linearizable
+   * read.
+   */
   record CommitIndexRequest() implements SimulatedMessage {}
 
-  /** A member that does not know the members of the group asks another member. */
+  /** A member that does not know the group's member list asks another member for it. */
   record MembersRequest() implements SimulatedMessage {}
 
   record MembersResponse() implements SimulatedMessage {}

@@ -13,11 +13,12 @@ final class SimulatedNetwork {
   private static final int CAPACITY = 40;
 
   /**
-   * A message.
+   * A message in transit.
    *
    * @param number the number of messages that were sent before this one
-   * @param incarnation the process of the receiver for which the message is
-   * @param anyIncarnation whether every process of the receiver handles the message
+   * @param incarnation the restart count that the receiver must have when the message arrives. If
+   *     the receiver has restarted since, the message is dropped
+   * @param anyIncarnation true if the message is delivered even if the receiver has restarted
    */
   record Message(
       long number,
@@ -32,7 +33,10 @@ final class SimulatedNetwork {
   private final SimulationObserver observer;
   private final List<Message> messages = new ArrayList<>();
 
-  /** Messages that arrive much later than others, for example after a change of leader. */
+  /**
+   * Messages that the network holds back until {@link #endDelays}. They arrive much later than
+   * other messages, for example after a change of leader.
+   */
   private final List<Message> delayed = new ArrayList<>();
 
   private long sent;
@@ -42,7 +46,7 @@ final class SimulatedNetwork {
     this.observer = observer;
   }
 
-  /** All messages that were sent and have not arrived yet. */
+  /** Returns all messages that were sent and have not arrived yet. */
   List<Message> inTransit() {
     return Stream.concat(messages.stream(), delayed.stream()).toList();
   }
@@ -57,7 +61,10 @@ final class SimulatedNetwork {
     send(new Message(sent++, from, to, content, to.incarnation(), true, arrival));
   }
 
-  /** Sends a response. It is lost if the process that sent the request has crashed since. */
+  /**
+   * Sends a response. The response is dropped if the member that sent the request has crashed since
+   * sending it.
+   */
   void sendResponse(
       SimulatedMember from,
       SimulatedMember to,
@@ -71,7 +78,7 @@ final class SimulatedNetwork {
     (random.nextInt(30) == 0 ? delayed : messages).add(message);
   }
 
-  /** Ends all delays. */
+  /** Releases all delayed messages, so that they can be delivered. */
   void endDelays() {
     messages.addAll(delayed);
     delayed.clear();

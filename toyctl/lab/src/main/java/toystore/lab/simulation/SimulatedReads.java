@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Linearizable reads in a simulation. Each read must get an index that covers all entries that were
- * committed before the read began.
+ * Makes linearizable reads (Raft's ReadIndex) in a simulation, and checks them. The read index of
+ * each read must be at least the index of the last entry that was committed before the read began.
  */
 final class SimulatedReads {
   /**
-   * A read that waits until a majority has confirmed the leader.
+   * A read that waits until a majority has confirmed that the leader still leads.
    *
    * @param committedBefore index of the last entry that was committed when the read began
    */
@@ -76,9 +76,13 @@ final class SimulatedReads {
   }
 
   /**
-   * Handles a response in the term of the leader.
+   * Handles an AppendEntries response that a follower has sent in the leader's term, and checks the
+   * reads that this response completes.
    *
-   * @param round the latest round when the request was sent
+   * <p>Each read starts a numbered round, in which a majority must respond to the leader. A
+   * response is valid only for the rounds that began before its request was sent.
+   *
+   * @param round the leader's latest round at the time when it sent the request
    */
   void handleResponse(SimulatedMember leader, SimulatedMember follower, long round) {
     long counted =

@@ -20,8 +20,8 @@ import toystore.lab.simulation.SimulatedMessage.VoteRequest;
 import toystore.lab.simulation.SimulatedMessage.VoteResponse;
 
 /**
- * Describes one action of a simulation in a sentence. The sentence first says what the member did,
- * and then what this has changed in the member.
+ * Describes one action of a simulation in an English sentence. The sentence first says what the
+ * member did, and then how the member's state has changed.
  */
 final class StepDescription {
   private static final String LEADER = WorldRecorder.role(Raft.Role.LEADER);
@@ -31,7 +31,7 @@ final class StepDescription {
   private final Map<String, MemberState> after;
   private final List<SimulatedNetwork.Message> sent;
 
-  /** Whether a follower handles entries of a leader. */
+  /** Whether the action is the arrival of an AppendEntries request. */
   private final boolean appends;
 
   private final boolean crashed;
@@ -42,7 +42,7 @@ final class StepDescription {
    *
    * @param before the states of all members before the action
    * @param sent the messages that members sent during the action
-   * @param cutOff the members on one side of the partition, or nobody
+   * @param cutOff the members on one side of the network partition; empty if there is no partition
    */
   StepDescription(
       SimulatedAction action,
@@ -128,7 +128,10 @@ final class StepDescription {
 
   // Messages
 
-  /** Describes a message as a noun, with the term that it contains. */
+  /**
+   * Returns a noun phrase for a message, such as "vote request for term 3". The phrase includes the
+   * message's Raft term where that is relevant.
+   */
   static String describe(SimulatedMessage content) {
     return switch (content) {
       case VoteRequest(RequestVote request) -> name(request) + " for term " + request.term();
@@ -166,7 +169,10 @@ final class StepDescription {
     return (request.entries().isEmpty() ? "a " : "") + contents(request);
   }
 
-  /** What the receiver of a message does. */
+  /**
+   * Returns a verb phrase that says what the receiver does with a message, such as "votes for
+   * member-1 in term 3".
+   */
   private String receive(SimulatedNetwork.Message message) {
     String from = message.from().name();
     return switch (message.content()) {
@@ -342,7 +348,7 @@ final class StepDescription {
     return effects;
   }
 
-  /** Whether a text already names this term. */
+  /** Returns whether the text already mentions the Raft term with this number. */
   private static boolean names(String text, long term) {
     return text.matches(".*\\bterm " + term + "\\b.*");
   }

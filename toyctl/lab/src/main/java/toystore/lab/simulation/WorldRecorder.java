@@ -22,9 +22,15 @@ import toystore.lab.simulation.RecordedWorld.MemberState;
 import toystore.lab.simulation.RecordedWorld.SentMessage;
 import toystore.lab.simulation.RecordedWorld.Step;
 
-/** Records a {@link RaftSimulation}. Actions without a visible effect are no steps. */
+/**
+ * Runs a {@link RaftSimulation} and records it as a {@link RecordedWorld}. Each action with a
+ * visible effect becomes one step of the recording. Other actions are left out.
+ */
 public final class WorldRecorder {
-  /** Random actions after which a recording ends even if it has fewer steps than requested. */
+  /**
+   * The maximum number of random actions for each requested step. When the simulation reaches this
+   * limit, the faults end even if fewer steps than requested were recorded.
+   */
   private static final int MAX_ACTIONS_PER_STEP = 100;
 
   private final long seed;
@@ -54,9 +60,9 @@ public final class WorldRecorder {
 
   /**
    * Runs a simulation and records it. After the requested number of steps with faults, the faults
-   * end, and the recording continues until all members agree.
+   * end, and the recording continues until all members agree on the leader and the Raft log.
    *
-   * @param seed decides everything that happens: equal arguments give equal worlds
+   * @param seed the random seed. Calls with equal arguments return equal recordings
    * @param size the number of members
    */
   public static RecordedWorld record(long seed, int size, int stepsWithFaults) {
@@ -67,7 +73,7 @@ public final class WorldRecorder {
     return simulation;
   }
 
-  /** Runs the simulation. Call this method once for each object. */
+  /** Runs the simulation and returns its recording. Call this method only once on each recorder. */
   RecordedWorld run(int stepsWithFaults) {
     long maxActions = (long) MAX_ACTIONS_PER_STEP * stepsWithFaults;
     for (long i = 0; i < maxActions && steps.size() < stepsWithFaults; i++) {

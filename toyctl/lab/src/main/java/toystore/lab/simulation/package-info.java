@@ -1,6 +1,6 @@
 /**
- * A simulated group that drives the decisions of the package {@code core}, for tests and for {@code
- * toyctl simulate}; no node runs it.
+ * A simulated Raft group that runs the production logic of {@code toystore.db.raft.core}. Only
+ * tests and {@code toyctl simulate} use this package; the nodes of a store do not.
  */
 @NullMarked
 package toystore.lab.simulation;

@@ -9,7 +9,11 @@ import java.util.Map;
 import toystore.lab.faults.DiskFaultShim;
 import toystore.lab.faults.LoopDisk;
 
-/** The file systems and the fault libraries of the nodes that store data. */
+/**
+ * Provides the means to inject disk faults into the nodes that store data. Each such node can get
+ * its own file system on a loop device ({@link LoopDisk}). It can also get a fault library ({@link
+ * DiskFaultShim}), which is preloaded into the node's process and intercepts its writes and syncs.
+ */
 final class FaultyDisks {
   private static final int DISK_MEGABYTES = 2048;
 
@@ -19,6 +23,8 @@ final class FaultyDisks {
   private final Map<String, DiskFaultShim> libraries = new HashMap<>();
 
   /**
+   * Creates an instance that has no loop disks and no fault libraries yet.
+   *
    * @param directory the directory for disk images and libraries
    * @param data the data directory of the store, which contains a directory for each node
    */
@@ -56,7 +62,7 @@ final class FaultyDisks {
     return Map.copyOf(libraries);
   }
 
-  /** The environment variables that load the fault library into the process of a node. */
+  /** Returns the environment variables that load the fault library into the process of a node. */
   Map<String, String> environment(String node) {
     DiskFaultShim library = libraries.get(node);
     return library == null ? Map.of() : library.environment();

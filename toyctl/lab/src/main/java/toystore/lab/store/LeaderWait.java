@@ -14,7 +14,7 @@ import toystore.toyctl.cluster.ParallelTasks;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
-/** Asks all replicas of a group for their status until one of them leads. */
+/** Waits for a group to have a leader, by polling the status of all its replicas. */
 final class LeaderWait {
   private static final Duration PROBE_TIMEOUT = Duration.ofMillis(500);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(5);

@@ -12,7 +12,7 @@ import toystore.toyctl.cluster.datadir.ExitReason;
 import toystore.toyctl.cluster.datadir.NodeLog;
 import toystore.toyctl.cluster.process.Cluster;
 
-/** Collects the logs of nodes, which help to explain a failure. */
+/** Collects the log files of nodes, which help to explain a failure. */
 final class NodeLogCollector {
   private static final Duration DUMP_TIMEOUT = Duration.ofSeconds(3);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
@@ -20,7 +20,7 @@ final class NodeLogCollector {
   /** The beginning of the last line of a thread dump. */
   private static final String END_OF_DUMP = "JNI global refs";
 
-  /** From the end of each log, at most this many bytes are collected. */
+  /** The maximum number of bytes that are collected from the end of each log file. */
   private static final int TAIL = 64 << 10;
 
   private final StoreConfig config;
@@ -31,13 +31,16 @@ final class NodeLogCollector {
     this.cluster = cluster;
   }
 
-  /** The last logged reason why the process of a node ended. */
+  /** Returns why the process of a node last ended, according to the node's log file. */
   String exitReason(String node) {
     String reason = ExitReason.of(cluster.log(config.node(node)), 0);
     return reason == null ? "its log contains no reason" : reason;
   }
 
-  /** The end of the log of each node. Each running node first writes a thread dump into its log. */
+  /**
+   * Returns the ends of the log files of all nodes as one text. First makes each running node write
+   * a thread dump into its log file.
+   */
   String collect() throws InterruptedException {
     StringBuilder text = new StringBuilder();
     for (Node node : config.nodes()) {

@@ -18,14 +18,16 @@ import toystore.settings.Topology.Node;
 import toystore.settings.YamlFile;
 
 /**
- * Writes the settings files of a throwaway store: one file for this process, and one file for each
- * node.
+ * Writes the settings files of a {@link ThrowawayStore}: one file for this process, which controls
+ * the store, and one file for each node.
  */
 final class SettingsFiles {
   private static final String HOST = "127.0.0.1";
 
   /**
-   * Smaller offsets are reserved for catalog nodes and front ends that {@link StoreConfig} adds.
+   * The port offset of the first node. A node's HTTP port is the store's port base plus the node's
+   * offset. Smaller offsets are reserved for the catalog nodes and front ends that {@link
+   * StoreConfig} adds to the listed nodes.
    */
   private static final int MIN_PORT_OFFSET = 30;
 
@@ -38,13 +40,14 @@ final class SettingsFiles {
   }
 
   /**
-   * The nodes of the settings. The number of front ends is the number in the plan or the setting
-   * {@code frontends}, whichever is larger. All nodes run on this machine, even if the settings
-   * contain other hosts.
+   * Returns the nodes of the store, based on the plan's settings file. The number of front ends is
+   * the number in the plan or the setting {@code frontends}, whichever is larger. All nodes run on
+   * this machine, even if the settings contain other hosts.
    */
   List<Node> plannedNodes() {
     StoreConfig config = StoreConfig.load(plan.configFile());
-    // If this list had fewer front ends than the setting requires, each process would add the rest.
+    // Lists at least as many front ends as the setting "frontends" requires. Otherwise each process
+    // that loads the settings would add the missing front ends on its own.
     int wanted = Math.max(plan.frontEnds(), config.frontends());
     List<Node> nodes = new ArrayList<>();
     int frontEnds = 0;
@@ -71,14 +74,15 @@ final class SettingsFiles {
   }
 
   /**
-   * Writes the settings file of one node. The list contains all nodes with the addresses at which
-   * this node must reach them.
+   * Writes the settings file of one node.
+   *
+   * @param nodes all nodes of the store, with the addresses at which {@code node} must reach them
    */
   void write(Node node, List<Node> nodes) throws IOException {
     write(of(node), nodes);
   }
 
-  /** The settings file of a node. */
+  /** Returns the path of a node's settings file. */
   Path of(Node node) {
     return directory.resolve(node.name() + ".yaml");
   }

@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.time.Duration;
 import toystore.toyctl.cluster.process.Distribution;
 
-/** An experiment that checks whether a throwaway store keeps its promises. */
+/**
+ * An experiment that checks whether a {@link ThrowawayStore} keeps the store's promises (its
+ * documented guarantees).
+ */
 @FunctionalInterface
 public interface StoreExperiment {
   /** Runs the experiment, and returns whether all promises held. */
@@ -12,11 +15,11 @@ public interface StoreExperiment {
 
   /**
    * Starts a store, runs an experiment on the store, and deletes the store. If a promise does not
-   * hold or the experiment fails, this method keeps the files and logs of the store, and prints
+   * hold or the experiment fails, this method keeps the store's data and log files, and prints
    * their path. If the thread is interrupted, this method deletes the store.
    *
-   * @param ownerTime how long the experiment may continue after this process has begun to shut
-   *     down; after this time, the store closes itself
+   * @param ownerTime how long the experiment may continue after this JVM has begun to shut down.
+   *     After this time, a shutdown hook closes the store
    * @return whether all promises held
    */
   static boolean run(

@@ -44,9 +44,9 @@ import toystore.toyctl.cluster.process.NodePorts;
 import toystore.toyctl.cluster.process.NotReadyException;
 
 /**
- * A complete store of real processes for fault injection. The store uses a temporary directory and
- * free ports. The store stops all nodes and deletes the directory when a caller closes the store,
- * or when this process ends.
+ * A complete, temporary store whose nodes are real processes, for experiments that inject faults.
+ * The store uses a temporary directory and free ports. It stops all nodes and deletes the directory
+ * when a caller closes it, or when this process ends.
  */
 public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
   private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
@@ -104,8 +104,8 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
       @Override
       public Map<String, String> environment(Node node) {
         Map<String, String> variables = new HashMap<>(disks.environment(node.name()));
-        // The nodes listen on the loopback interface, for which the user's certificates are not
-        // valid.
+        // Turns off TLS certificates. The nodes listen on the loopback interface, for which the
+        // user's certificates are not valid.
         variables.put(StoreConfig.ENVIRONMENT_PREFIX + "SECURITY_CERTIFICATES", "");
         return variables;
       }
@@ -125,10 +125,10 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
 
   /**
    * Starts a store and waits until it accepts purchases. If the store is not ready in time, this
-   * method stops the nodes, keeps their files and logs, and prints the path of these files.
+   * method stops the nodes, keeps their data and log files, and prints the path of these files.
    *
-   * @param ownerTime how long the caller may take to close the store when this process ends. After
-   *     this time, the store closes itself
+   * @param ownerTime how long the caller may take to close the store after this JVM has begun to
+   *     shut down. After this time, a shutdown hook closes the store
    * @throws IOException if this machine cannot provide the files, ports or disks of the store
    */
   public static ThrowawayStore start(
@@ -160,7 +160,7 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
       if (e.exitCode() != ExitCode.TIMED_OUT) {
         throw e;
       }
-      // A failed start stops the nodes, so only their logs can show why they were not ready.
+      // A failed start stops the nodes, so only their log files can show why they were not ready.
       keepFiles = true;
       String why = e instanceof NotReadyException late ? late.reasons() : e.why();
       throw new ToyctlException(e.exitCode(), e.what(), why, null, e);
@@ -171,45 +171,51 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
     return config;
   }
 
-  /** The directory in which the nodes keep their data and logs. */
+  /** Returns the directory in which the nodes keep their data and log files. */
   public Path data() {
     return data;
   }
 
-  /** The URLs of the front ends, lowest id first. */
+  /** Returns the URLs of the front ends, lowest id first. */
   public List<String> frontEnds() {
     return config.nodes(Role.FRONTEND).reversed().stream().map(config::url).toList();
   }
 
-  /** The names of all nodes with this role. */
+  /** Returns the names of all nodes with this role. */
   public List<String> names(Role role) {
     return config.nodes(role).stream().map(Node::name).toList();
   }
 
-  /** The names of all nodes. */
+  /** Returns the names of all nodes. */
   public List<String> names() {
     return config.nodes().stream().map(Node::name).toList();
   }
 
-  /** The network between the nodes, or empty if the plan has no network faults. */
+  /**
+   * Returns the proxies that inject faults between the nodes, or empty if the plan does not support
+   * network faults.
+   */
   public Optional<FaultyNetwork> network() {
     return Optional.ofNullable(network);
   }
 
   /**
-   * The disk fault library of each node; empty if the plan or the machine does not support disk
-   * faults.
+   * Returns the library that injects disk faults into each replica, by node name. The map is empty
+   * if the plan or this machine does not support disk faults.
    */
   public Map<String, DiskFaultShim> diskFaultLibraries() {
     return disks.libraries();
   }
 
-  /** The file system of each node; empty if the plan or the machine does not support loop disks. */
+  /**
+   * Returns the loop-mounted file system of each replica, by node name. The map is empty if the
+   * plan or this machine does not support loop disks.
+   */
   public Map<String, LoopDisk> loopDisks() {
     return disks.loopDisks();
   }
 
-  /** A client of the internal HTTP interface of the nodes. */
+  /** Returns a client of the nodes' internal HTTP interface. */
   public NodeClient client() {
     return client;
   }
@@ -255,7 +261,8 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
       if (running.stream().allMatch(this::isRunning)) {
         throw e;
       }
-      // A node was still running when this method began, and has since halted because of the fault.
+      // A node was still running when this method began, but has since halted because of an
+      // injected fault. The first attempt did not restart that node, so try once more.
       var _ = cluster.start(wanted, deadline);
     }
   }
@@ -265,9 +272,9 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
   }
 
   /**
-   * Waits until an order replica is the leader.
+   * Waits until an order replica is the leader, and returns its name.
    *
-   * @param excluded a replica that does not count as leader, or null
+   * @param excluded the name of a replica that is ignored even if it reports that it leads, or null
    * @throws ToyctlException if no replica is the leader within the timeout
    */
   public String awaitLeader(@Nullable String excluded, Duration timeout)
@@ -275,7 +282,7 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
     return leaderFinder.await(Role.ORDER, excluded, timeout).node();
   }
 
-  /** Waits until a replica with this role is the leader. */
+  /** Waits until a replica with this role is the leader, and returns its name. */
   public String awaitLeaderOf(Role role, Duration timeout) throws InterruptedException {
     return leaderFinder.await(role, null, timeout).node();
   }
@@ -285,12 +292,12 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
     return Objects.requireNonNull(leaderFinder.await(role, null, timeout).term());
   }
 
-  /** The last logged reason why the process of a node ended. */
+  /** Returns why the process of a node last ended, according to the node's log file. */
   public String exitReason(String node) {
     return logCollector.exitReason(node);
   }
 
-  /** The end of the log of each node, with a thread dump of each running node. */
+  /** Returns the end of each node's log file, with a thread dump of each running node. */
   public String nodeLogs() throws InterruptedException {
     return logCollector.collect();
   }
@@ -301,8 +308,9 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
   }
 
   /**
-   * Waits until the owner has closed the store. If this takes longer than {@code ownerTime}, closes
-   * the store and deletes all files. A user who interrupts an experiment does not need the files.
+   * Runs as the shutdown hook, and waits until the code that started the store has closed it. If
+   * that takes longer than {@code shutdownGrace}, this method closes the store and deletes all
+   * files. A user who interrupts an experiment does not need the files.
    */
   private void closeAtShutdown() {
     try {
@@ -316,7 +324,10 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
     close();
   }
 
-  /** Stops all nodes, and deletes all files unless an experiment failed. */
+  /**
+   * Stops all nodes and deletes all files. The files are kept if the start timed out, or if a
+   * caller has asked for that with {@link #keepFiles(boolean)}.
+   */
   @Override
   public void close() {
     if (!closed.compareAndSet(false, true)) {
@@ -324,12 +335,14 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
     }
     try {
       if (keepFiles) {
-        // This call makes the nodes write thread dumps into their logs.
+        // This call makes the nodes write thread dumps into their log files.
         var _ = nodeLogs();
         System.err.println("toyctl: the files and logs of the store are kept in " + directory);
       }
       var _ = cluster.stop(names(), true, Deadline.in(STOP_TIMEOUT));
-      // The checkers compare the replicas only at the end, so they cannot see a false alarm.
+      // Reports each log file in which a replica has raised the alarm that its data differ from
+      // those of the majority. An experiment's checks compare the replicas only at the end, so they
+      // would miss a false alarm during the run.
       for (String log : NodeLog.containing(NodeLog.directory(data), ReplicaHashes.ALARM)) {
         System.err.println("toyctl: " + log + " says that its node " + ReplicaHashes.ALARM);
       }

@@ -10,14 +10,16 @@ import org.jspecify.annotations.Nullable;
 import toystore.settings.Role;
 
 /**
- * Describes a {@link ThrowawayStore}.
+ * Describes the {@link ThrowawayStore} that an experiment needs.
  *
- * @param configFile the settings file of the user, or null for the shipped settings
- * @param settings values of settings by their dotted keys, which override the settings file
+ * @param configFile the user's settings file, or null for the default settings of the distribution
+ * @param settings values that override the settings file, by the dotted name of the setting, such
+ *     as {@code replication.engine}
  * @param frontEnds the number of front ends, from 1 to 9
  * @param catalog the initial products as CSV text
  * @param seed the seed for jitter and packet loss in the network
- * @param support what the store needs for faults other than those of processes
+ * @param support the means that the store must provide to inject network and disk faults. Killing
+ *     or pausing a process needs none of them
  * @param overridingClasses for each role, directories whose classes take precedence over the
  *     classes of the distribution
  */
@@ -35,7 +37,8 @@ public record ThrowawayStorePlan(
     /** All connections between nodes pass through proxies, which can inject network faults. */
     NETWORK_FAULTS,
     /**
-     * The nodes load a library that can inject faults into writes and syncs; needs a C compiler.
+     * The nodes load a library that can inject faults into writes and syncs. Building the library
+     * needs a C compiler.
      */
     DISK_FAULTS,
     /** Each node that stores data has its own small file system, if the machine allows mounting. */
@@ -53,7 +56,7 @@ public record ThrowawayStorePlan(
 
   /**
    * Returns a plan with one front end and three products that cannot sell out. The plan supports
-   * only faults of processes.
+   * faults of processes, such as kills, but no network or disk faults.
    */
   public static ThrowawayStorePlan minimal(long seed) {
     return new ThrowawayStorePlan(
@@ -100,7 +103,10 @@ public record ThrowawayStorePlan(
         configFile, settings, frontEnds, catalog, seed, all, overridingClasses);
   }
 
-  /** Returns the plan with classes that take precedence in all nodes of this role. */
+  /**
+   * Returns a copy of this plan in which the classes in {@code directory} override the
+   * distribution's classes in all nodes of this role.
+   */
   public ThrowawayStorePlan withOverridingClasses(Role role, Path directory) {
     Map<Role, List<Path>> classes = new EnumMap<>(Role.class);
     classes.putAll(overridingClasses);
@@ -108,7 +114,10 @@ public record ThrowawayStorePlan(
     return withOverridingClasses(classes);
   }
 
-  /** Returns the plan with classes that take precedence in all nodes. */
+  /**
+   * Returns a copy of this plan in which the classes in these directories override the
+   * distribution's classes in all nodes.
+   */
   public ThrowawayStorePlan withOverridingClasses(List<Path> directories) {
     Map<Role, List<Path>> classes = new EnumMap<>(Role.class);
     for (Role role : Role.values()) {

@@ -1,4 +1,7 @@
-/** Throwaway stores, which consist of real processes into which experiments can inject faults. */
+/**
+ * Temporary ("throwaway") stores for experiments. Their nodes are real processes, into which an
+ * experiment can inject faults.
+ */
 @NullMarked
 package toystore.lab.store;
 
