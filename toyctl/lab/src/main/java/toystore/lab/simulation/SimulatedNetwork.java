@@ -16,9 +16,11 @@ final class SimulatedNetwork {
    * A message in transit.
    *
    * @param number the number of messages that were sent before this one
-   * @param incarnation the restart count that the receiver must have when the message arrives. If
-   *     the receiver has restarted since, the message is dropped
-   * @param anyIncarnation true if the message is delivered even if the receiver has restarted
+   * @param incarnation the restart count of the receiver's process to which the message is
+   *     addressed. If the receiver has a different restart count when the message arrives, the
+   *     message is dropped
+   * @param anyIncarnation true if the message is delivered regardless of the receiver's restart
+   *     count
    */
   record Message(
       long number,

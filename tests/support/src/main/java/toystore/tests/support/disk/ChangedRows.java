@@ -18,19 +18,28 @@ import java.util.Random;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Changes the closed H2 file of a replica with plain SQL. Each path lacks the file's suffix. */
+/**
+ * Changes rows in the closed H2 file of a replica with plain SQL, so that tests can simulate
+ * damaged data. The methods take and return paths without the suffix {@code .mv.db}.
+ */
 public final class ChangedRows {
   private static final int ATTEMPTS = 1_000;
 
   private ChangedRows() {}
 
-  /** Looks at a copy of a file in which one row of a table is changed or deleted. */
+  /**
+   * A test's check of a copy of an H2 file in which one row of {@code table} was changed or
+   * deleted.
+   */
   @FunctionalInterface
   public interface Check {
     void run(Path copy, String table) throws Exception;
   }
 
-  /** Changes one row of each table of the schema, and deletes one, each time in a new copy. */
+  /**
+   * Runs the check on two damaged copies of the file for each table. In the first copy, one random
+   * row of the table is changed. In the second copy, one random row is deleted.
+   */
   public static void inEachTable(Path file, Random random, Check check)
       throws IOException, SQLException {
     String tables =
@@ -49,7 +58,7 @@ public final class ChangedRows {
     }
   }
 
-  /** Copies a file into a new directory beside it. */
+  /** Copies an H2 file into a new directory beside the file, and returns the path of the copy. */
   public static Path copy(Path file) throws IOException {
     Path directory = Files.createTempDirectory(requireNonNull(file.getParent()), "copy");
     Path copy = directory.resolve(file.getFileName());
@@ -57,7 +66,7 @@ public final class ChangedRows {
     return copy;
   }
 
-  /** Runs statements that semicolons separate. */
+  /** Executes one or more SQL statements, separated by semicolons. */
   public static void execute(Path file, String sql) throws SQLException {
     try (Connection connection = connect(file, "");
         Statement statement = connection.createStatement()) {
@@ -65,7 +74,7 @@ public final class ChangedRows {
     }
   }
 
-  /** The rows of a query. Spaces separate the columns. */
+  /** Runs a query, and returns each row as one string in which spaces separate the columns. */
   public static List<String> rows(Path file, String sql) throws SQLException {
     try (Connection connection = connect(file, ";ACCESS_MODE_DATA=r");
         Statement statement = connection.createStatement();
@@ -83,13 +92,14 @@ public final class ChangedRows {
   }
 
   private static Connection connect(Path file, String settings) throws SQLException {
-    // The file has the setting that keeps a database open after its last connection.
+    // DB_CLOSE_DELAY=0 overrides a setting that is stored in the file. That setting would keep the
+    // database open after its last connection is closed.
     String url =
         "jdbc:h2:" + file + ";IFEXISTS=TRUE;MAX_COMPACT_TIME=0;DB_CLOSE_DELAY=0" + settings;
     return DriverManager.getConnection(url, "sa", "");
   }
 
-  /** Returns the statement that has changed the row. */
+  /** Changes or deletes one random row of a table, and returns the SQL statement that did so. */
   private static String changeOne(Path file, String table, boolean delete, Random random)
       throws SQLException {
     List<String> keys = rows(file, "SELECT _ROWID_ FROM " + table + " ORDER BY _ROWID_");

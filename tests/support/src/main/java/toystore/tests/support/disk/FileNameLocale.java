@@ -5,7 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.nio.charset.Charset;
 
 /**
- * The locale decides which characters the JVM accepts in a path. With POSIX, it takes only ASCII.
+ * Skips tests whose file names the JVM cannot encode. The locale determines which characters the
+ * JVM accepts in a path. In the POSIX locale, the JVM accepts only ASCII.
  */
 public final class FileNameLocale {
   private FileNameLocale() {}

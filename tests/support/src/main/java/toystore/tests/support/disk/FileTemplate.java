@@ -16,16 +16,20 @@ public final class FileTemplate {
   private byte @Nullable [] content;
 
   /**
-   * Makes nothing yet.
+   * Creates a template. The file is not made until the first call of {@link #at}.
    *
-   * @param suffix what the maker appends to the path that it gets
+   * @param suffix the suffix that {@code maker} appends to a path to form the name of the file
+   * @param maker creates the file for the path that it receives
    */
   public FileTemplate(String suffix, Consumer<Path> maker) {
     this.suffix = suffix;
     this.maker = maker;
   }
 
-  /** Creates the file for this path unless it exists, and returns the path. */
+  /**
+   * Creates a copy of the template at {@code path} plus the suffix, unless that file exists.
+   * Returns {@code path}.
+   */
   public synchronized Path at(Path path) {
     Path file = Path.of(path + suffix);
     try {

@@ -4,7 +4,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 
-/** The attributes of a file or directory on a {@link SimulatedDisk}, which has no clock. */
+/**
+ * The attributes of a file or directory on a {@link SimulatedDisk}. The disk has no clock, so all
+ * timestamps are the epoch.
+ */
 record SimulatedAttributes(long size, boolean isDirectory, Path fileKey)
     implements BasicFileAttributes {
   private static final FileTime START = FileTime.fromMillis(0);

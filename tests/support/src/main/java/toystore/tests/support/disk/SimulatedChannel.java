@@ -10,7 +10,10 @@ import java.nio.channels.WritableByteChannel;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** An open file or directory on a {@link SimulatedDisk}. Not thread-safe in its own position. */
+/**
+ * An open file or directory on a {@link SimulatedDisk}. The methods that use or change the
+ * channel's current position are not thread-safe.
+ */
 final class SimulatedChannel extends FileChannel {
   private final SimulatedDisk disk;
   private final Path path;
@@ -18,9 +21,9 @@ final class SimulatedChannel extends FileChannel {
   private long position;
 
   /**
-   * Opens a file.
+   * Opens a file or a directory.
    *
-   * @param file null for a directory
+   * @param file the file to open, or null if {@code path} is a directory
    */
   SimulatedChannel(SimulatedDisk disk, Path path, @Nullable SimulatedFile file) {
     this.disk = disk;
@@ -138,7 +141,10 @@ final class SimulatedChannel extends FileChannel {
     return lock(from, size, shared);
   }
 
-  /** A lock that excludes nobody, because a test is the only user of its disk. */
+  /**
+   * A file lock that is always granted and has no effect. That is enough, because only one test
+   * uses each disk.
+   */
   private static final class SimulatedLock extends FileLock {
     SimulatedLock(FileChannel channel, long position, long size, boolean shared) {
       super(channel, position, size, shared);

@@ -11,19 +11,23 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk in memory with a file system. Code that uses {@link Path} runs on it unchanged. The page
- * cache of the kernel hides from running processes what the disk contains; {@link #afterPowerLoss}
- * reveals it. Thread-safe.
+ * An in-memory disk with a file system. Code that uses {@link Path} runs on it unchanged. This
+ * class is thread-safe.
+ *
+ * <p>The disk models the kernel's page cache: reads return all written data, even data that are not
+ * durable yet. {@link #afterPowerLoss} shows which data could remain after a power loss.
  */
 public final class SimulatedDisk {
   private static final int NEVER = Integer.MAX_VALUE;
 
   /**
-   * The names of all files and directories after one change. A directory has no content.
+   * A snapshot of all paths on the disk, taken after one directory change (a creation, deletion or
+   * rename).
    *
+   * @param files the file at each path; the value is null for a directory
    * @param changed the directory in which the change was made
-   * @param dropped whether a failed sync has dropped this change, so that only a later change of
-   *     the same directory can make it durable
+   * @param dropped whether a sync of that directory has failed since the change. Another sync then
+   *     does not make the change durable, unless the same directory has been changed again
    */
   private record Names(
       Map<String, @Nullable SimulatedFile> files, String changed, boolean dropped) {
@@ -34,7 +38,11 @@ public final class SimulatedDisk {
 
   private final SimulatedFileSystem fileSystem = new SimulatedFileSystem(this);
 
-  /** The names on the disk, and then the names after each later change. */
+  /**
+   * The snapshots of the paths, oldest first. The first snapshot is durable. Each further snapshot
+   * is the result of one directory change that is not synced yet, and the last one is the current
+   * state.
+   */
   private final List<Names> names = new ArrayList<>();
 
   private Runnable beforeChange = () -> {};
@@ -53,26 +61,26 @@ public final class SimulatedDisk {
     names.add(left);
   }
 
-  /** The root directory of this disk. */
+  /** Returns the root directory of this disk. */
   public Path root() {
     return fileSystem.getPath("/");
   }
 
-  /** Runs this action before each write, sync, and change of a directory. */
+  /** Sets an action that runs before each write, each sync, and each change of a directory. */
   public synchronized void beforeEachChange(Runnable action) {
     beforeChange = action;
   }
 
   /**
-   * Makes syncs fail after this number of successful ones. Like Linux, the disk treats the unsynced
-   * pages of a failed sync as written: reads still return them, and later syncs succeed without
-   * writing them.
+   * Lets the given number of syncs succeed, and makes all later syncs fail. Like Linux, the disk
+   * marks the dirty pages of a failed sync as clean. Reads still return the new content of these
+   * pages, but a later successful sync does not write them.
    */
   public synchronized void failSyncsAfter(int successful) {
     syncsBeforeFailure = successful;
   }
 
-  /** Makes one read fail, after this number of successful ones. */
+  /** Lets the given number of reads succeed, and then makes one read fail. */
   public synchronized void failOneReadAfter(int successful) {
     readsBeforeFailure = successful;
   }
@@ -99,8 +107,8 @@ public final class SimulatedDisk {
   }
 
   /**
-   * A disk with the content that this disk has after a power loss: everything that was synced, and
-   * any part of the rest. This disk does not change.
+   * Returns a new disk with the content that this disk could have after a power loss: all synced
+   * data, and a random part of the unsynced data. This disk does not change.
    */
   public synchronized SimulatedDisk afterPowerLoss(Random random) {
     boolean wholePages = random.nextBoolean();
@@ -117,7 +125,10 @@ public final class SimulatedDisk {
     return new SimulatedDisk(new Names(files, kept.changed(), false));
   }
 
-  /** Writes some unsynced data to the disk, as the kernel does at any time. */
+  /**
+   * Makes a random part of the unsynced data durable, as the kernel's background writeback can at
+   * any time.
+   */
   public synchronized void writeBackSome(Random random) {
     for (SimulatedFile file : current().values()) {
       if (file != null) {
@@ -126,7 +137,7 @@ public final class SimulatedDisk {
     }
   }
 
-  // For the file system
+  // Operations that the simulated file system and its channels call
 
   private Map<String, @Nullable SimulatedFile> current() {
     return names.getLast().files();
@@ -136,7 +147,7 @@ public final class SimulatedDisk {
     return current().containsKey(path.toString());
   }
 
-  /** The file with this name, or null if there is none or if it is a directory. */
+  /** Returns the file at this path, or null if the path does not exist or is a directory. */
   synchronized @Nullable SimulatedFile file(Path path) {
     return current().get(path.toString());
   }
@@ -214,7 +225,10 @@ public final class SimulatedDisk {
     file.sync();
   }
 
-  /** Makes the names in a directory durable, and all changes of names that were made before. */
+  /**
+   * Makes the creations, deletions and renames in a directory durable. All earlier changes of other
+   * directories become durable with them.
+   */
   synchronized void syncDirectory(Path directory) throws IOException {
     beforeChange();
     String name = directory.toString();
@@ -243,7 +257,8 @@ public final class SimulatedDisk {
       try {
         wait();
       } catch (InterruptedException e) {
-        // An interrupt does not end a system call that waits for a disk.
+        // Keeps waiting, because an interrupt does not end a real system call that waits for a
+        // disk.
         interrupted = true;
       }
     }

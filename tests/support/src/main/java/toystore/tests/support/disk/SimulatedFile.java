@@ -5,15 +5,18 @@ import java.util.BitSet;
 import java.util.Random;
 
 /**
- * A file as the processes see it, and as it is on the disk. A page is never changed after its
- * creation, so several versions of a file can share it.
+ * A file on a {@link SimulatedDisk}. It has two contents: the cached content, which processes read
+ * and write, and the durable content, which survives a power loss.
+ *
+ * <p>The byte array of a page is never changed after its creation, so several versions of a file
+ * can share it.
  */
 final class SimulatedFile {
   static final int PAGE_BYTES = 4096;
   private static final int SECTOR_BYTES = 512;
   private static final byte[] ZEROS = new byte[PAGE_BYTES];
 
-  /** The content of a file at one moment. */
+  /** One version of the content of a file. */
   private static final class Content {
     int length;
     byte[][] pages = {};
@@ -64,7 +67,10 @@ final class SimulatedFile {
     this.durable = durable;
   }
 
-  /** Whether both pages are the same object, which is faster than to compare their content. */
+  /**
+   * Returns whether both pages are the same object. This test is faster than comparing their
+   * content.
+   */
   @SuppressWarnings("ReferenceEquality")
   private static boolean isSame(byte[] page, byte[] other) {
     return page == other;
@@ -75,9 +81,9 @@ final class SimulatedFile {
   }
 
   /**
-   * Reads bytes.
+   * Fills an array with the cached bytes that begin at {@code position}.
    *
-   * @param into a new array
+   * @param into an array that contains only zeros, because this method does not copy pages of zeros
    */
   void read(int position, byte[] into) {
     int done = 0;
@@ -99,7 +105,8 @@ final class SimulatedFile {
       int number = at / PAGE_BYTES;
       int piece = Math.min(from.length - done, PAGE_BYTES - at % PAGE_BYTES);
       byte[] page = cached.page(number);
-      // Most writes of whole pages write zeros over zeros.
+      // Skips the copy if a whole page is overwritten with the content that it already has. This is
+      // common, because most writes of whole pages write zeros over zeros.
       if (!Arrays.equals(page, 0, piece, from, done, done + piece) || piece < PAGE_BYTES) {
         page = page.clone();
         System.arraycopy(from, done, page, at % PAGE_BYTES, piece);
@@ -132,9 +139,10 @@ final class SimulatedFile {
   }
 
   /**
-   * The file after a power loss. Each sector that was not synced has its old or its new content.
+   * Returns a new file with the content that this file could have after a power loss. Each unsynced
+   * sector randomly has its old or its new content.
    *
-   * @param wholePages whether the disk keeps or loses the sectors of a page together
+   * @param wholePages whether the disk keeps or loses all sectors of a page together
    */
   SimulatedFile afterPowerLoss(Random random, boolean wholePages) {
     Content left = durable.copy();
@@ -142,7 +150,9 @@ final class SimulatedFile {
     return new SimulatedFile(left.copy(), left);
   }
 
-  /** Writes some dirty sectors to the disk, as the kernel does at any time. */
+  /**
+   * Makes some random dirty sectors durable, as the kernel's background writeback can at any time.
+   */
   void writeBackSome(Random random) {
     writeSome(durable, random, false);
   }
@@ -158,7 +168,11 @@ final class SimulatedFile {
     }
   }
 
-  /** Takes about {@code quarters} quarters of the sectors of a page from the page cache. */
+  /**
+   * Returns the content of a page after an incomplete write to the disk. Each sector has its new,
+   * cached content with the probability {@code quarters / 4}, and otherwise its old content from
+   * {@code disk}. If {@code wholePages} is true, one random choice applies to all sectors.
+   */
   private byte[] someSectors(
       Content disk, int number, Random random, int quarters, boolean wholePages) {
     byte[] now = cached.page(number);

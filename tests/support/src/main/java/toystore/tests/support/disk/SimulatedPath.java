@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A path on a {@link SimulatedDisk}.
  *
- * @param path the same path on the disk of this machine, which computes all names
+ * @param path a path with the same text in the default file system. This record delegates
+ *     operations on names, such as {@code resolve}, to it, and never accesses the real disk
  */
 record SimulatedPath(SimulatedFileSystem fileSystem, Path path) implements Path {
   private SimulatedPath of(Path other) {

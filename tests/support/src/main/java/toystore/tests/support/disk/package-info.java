@@ -1,4 +1,6 @@
-/** A disk in memory that loses power, fails and hangs on command. */
+/**
+ * An in-memory disk on which a test can simulate power losses, I/O errors and hanging operations.
+ */
 @NullMarked
 package toystore.tests.support.disk;
 

@@ -8,25 +8,25 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Lists, copies and deletes directories with all that they contain. The root must exist. */
+/** Lists, copies and deletes directory trees. The root of the tree must exist. */
 public final class FileTrees {
   private FileTrees() {}
 
-  /** The root and everything below it. Each directory comes before its content. */
+  /** Returns the root and all paths below it. Each directory comes before its content. */
   public static List<Path> paths(Path root) throws IOException {
     try (Stream<Path> paths = Files.walk(root)) {
       return paths.toList();
     }
   }
 
-  /** The files and directories directly in a directory. */
+  /** Returns the files and directories that are directly in a directory. */
   public static List<Path> children(Path directory) throws IOException {
     try (Stream<Path> paths = Files.list(directory)) {
       return paths.toList();
     }
   }
 
-  /** Keeps permissions, times and symbolic links. */
+  /** Copies a directory tree, and preserves permissions, timestamps and symbolic links. */
   public static void copy(Path from, Path to) throws IOException {
     for (Path path : paths(from)) {
       Path target = to.resolve(from.relativize(path));

@@ -15,17 +15,25 @@ import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 
 /**
- * Deletes a directory only if its test has passed, as JUnit does with its own. A test closes its
- * store before JUnit knows the result. JUnit finds this class as a service.
+ * Deletes a test's directory only if the test has passed, as JUnit can do with its own temporary
+ * directories. A test closes its store before JUnit knows the result, so this listener postpones
+ * the deletion until the test has finished. JUnit loads this class through {@code ServiceLoader}.
  */
 public final class KeptAfterFailure implements TestExecutionListener {
-  /** The directories that the test, class or run of this thread no longer needs. */
+  /**
+   * The directories that this thread has passed to {@link #delete}, and that wait for the result of
+   * the running test, test class or test run. The value is null on a thread that runs no tests.
+   */
   private static final ThreadLocal<List<Path>> UNUSED = new ThreadLocal<>();
 
-  /** The failed tests, and all that contain one. */
+  /** The ids of the failed tests, and of all their containers, such as test classes. */
   private final Set<UniqueId> failed = ConcurrentHashMap.newKeySet();
 
-  /** Deletes the directory at the end of the test, or of the class that closes its store last. */
+  /**
+   * Deletes a directory when the running test ends, unless the test fails. If a test class calls
+   * this method after its last test, the directory is kept if any test of the class has failed. On
+   * a thread that runs no tests, deletes the directory at once.
+   */
   public static void delete(Path directory) {
     List<Path> unused = UNUSED.get();
     if (unused == null) {
@@ -35,7 +43,13 @@ public final class KeptAfterFailure implements TestExecutionListener {
     }
   }
 
-  /** Returns a resource that saves the logs of a store which deletes its own directory. */
+  /**
+   * Returns a resource that saves the nodes' log files when it is closed. The copies are kept only
+   * if the test fails. Use it for a store that deletes its own directory, and close it before the
+   * store.
+   *
+   * @param data the store's data directory
+   */
   public static Closeable logs(Path data) {
     return () -> {
       Path copy = Files.createTempDirectory("toystore-logs");

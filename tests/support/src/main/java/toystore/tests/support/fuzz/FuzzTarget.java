@@ -11,27 +11,31 @@ import org.jspecify.annotations.Nullable;
 import toystore.tests.support.random.Seeds;
 
 /**
- * Code that reads bytes from the network or from a disk. It must survive every input: it may reject
- * the input, but it must end soon, and must not allocate memory for a length that the input only
- * claims.
+ * Code under a fuzz test, which parses bytes from the network or from a disk. The code may reject
+ * an input, but it must finish quickly for every input. It must also not allocate a large buffer
+ * just because a length field in the input asks for one.
  */
 @FunctionalInterface
 public interface FuzzTarget {
-  /** No input of these tests is longer than a few kilobytes, so no call needs more than this. */
+  /**
+   * The maximum number of bytes that one call of {@link #read} may allocate. No input of these
+   * tests is longer than a few kilobytes, so correct code never needs more.
+   */
   long MAX_ALLOCATED_BYTES = 8 << 20;
 
-  /** The maximum time of one call. It includes pauses of a busy machine. */
+  /** The maximum duration of one call of {@link #read}. It allows for pauses on a busy machine. */
   Duration MAX_TIME = Duration.ofSeconds(10);
 
   /**
-   * Reads an input, and handles the exceptions with which the code may reject it. Every other
-   * exception is a bug.
+   * Passes an input to the code under test. The implementation must catch the exceptions with which
+   * that code rejects invalid input. Every exception that escapes is reported as a bug.
    */
   void read(byte[] input) throws Exception;
 
   /**
-   * Reads an input within the limits for time and memory. If the first attempt exceeds a limit, a
-   * second one decides, because the first call also loads classes.
+   * Reads an input, and checks the limits for time and memory. If the first attempt exceeds a
+   * limit, this method tries again and uses only the second result, because the first attempt may
+   * include class loading.
    *
    * @throws AssertionError if a limit is exceeded, or the target throws an exception
    */
@@ -44,7 +48,10 @@ public interface FuzzTarget {
     }
   }
 
-  /** Reads an input. Returns null if the call stays within the limits. */
+  /**
+   * Reads an input once. Returns null if the call stays within the limits, and otherwise a text
+   * that says how much memory and time it used.
+   */
   private @Nullable String measure(byte[] input) {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     long allocated = threads.getCurrentThreadAllocatedBytes();
@@ -62,9 +69,9 @@ public interface FuzzTarget {
   }
 
   /**
-   * Reads valid inputs, and then random changes of them. Prints the seed of the random numbers.
+   * Reads the valid inputs, and then random mutations of them. Prints the random seed.
    *
-   * @param count the number of changed inputs
+   * @param count the number of mutated inputs
    */
   default void readMutations(List<byte[]> valid, int count) {
     Random random = Seeds.random();
@@ -82,7 +89,10 @@ public interface FuzzTarget {
     return input;
   }
 
-  /** Makes one random change. */
+  /**
+   * Returns a copy of {@code input} with one random mutation, which may take bytes from {@code
+   * other}.
+   */
   private static byte[] change(byte[] input, byte[] other, Random random) {
     if (input.length == 0) {
       return other.clone();
@@ -93,7 +103,7 @@ public interface FuzzTarget {
     switch (random.nextInt(8)) {
       case 0 -> changed[at] ^= (byte) (1 << random.nextInt(Byte.SIZE));
       case 1 -> changed[at] = (byte) random.nextInt();
-      // Numbers at the limits of their types.
+      // The next two cases produce extreme numbers: all bits set, and the largest signed value.
       case 2 -> Arrays.fill(changed, at, end, (byte) 0xff);
       case 3 -> {
         Arrays.fill(changed, at, end, (byte) 0xff);
@@ -107,7 +117,10 @@ public interface FuzzTarget {
     return changed;
   }
 
-  /** The first {@code end} bytes of one array and the bytes of another array from an offset on. */
+  /**
+   * Returns the first {@code end} bytes of {@code one}, followed by the bytes of {@code other} from
+   * index {@code start} on.
+   */
   private static byte[] joined(byte[] one, int end, byte[] other, int start) {
     byte[] joined = Arrays.copyOf(one, end + other.length - start);
     System.arraycopy(other, start, joined, end, other.length - start);

@@ -1,4 +1,4 @@
-/** Calls code that reads bytes with inputs that nobody has foreseen. */
+/** Fuzz testing: feeds randomly mutated input to code that parses bytes. */
 @NullMarked
 package toystore.tests.support.fuzz;
 

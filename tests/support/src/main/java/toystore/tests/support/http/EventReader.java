@@ -41,7 +41,8 @@ public final class EventReader implements AutoCloseable {
     if (headers.length > 0) {
       request.headers(headers);
     }
-    // Since JDK 26, a timeout in the request covers the body too, and would cut the stream.
+    // Limits only the wait for the response headers, with a timeout on the future. A timeout in the
+    // request would end the stream, because since JDK 26 it also covers the body.
     try {
       this.response =
           client

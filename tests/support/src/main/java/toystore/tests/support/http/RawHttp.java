@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Sends bytes that no HTTP client would send, and reads the responses. */
+/**
+ * Sends raw bytes to an HTTP server and parses its responses. Tests use it for malformed or unusual
+ * requests that an ordinary HTTP client would not send.
+ */
 public final class RawHttp {
   private static final int READ_TIMEOUT_MS = 60_000;
 
@@ -23,7 +26,10 @@ public final class RawHttp {
    * @param body the bytes of the body, as characters of ISO 8859-1
    */
   public record Response(int status, Map<String, String> headers, String body) {
-    /** Throws an error if a response breaks a rule that concerns all responses of the store. */
+    /**
+     * Throws an {@link AssertionError} if this response breaks one of the rules that apply to all
+     * HTTP responses of the store.
+     */
     public void assertWellFormed() {
       require("Transfer-Encoding is absent", !headers.containsKey("Transfer-Encoding"));
       if (status < 200) {

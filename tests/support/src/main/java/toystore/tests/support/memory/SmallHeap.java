@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import toystore.tests.support.programs.Programs;
 
-/** Runs a main class of the tests in a JVM of its own with a small heap. */
+/** Runs the {@code main} method of a test class in a separate JVM with a small heap. */
 public final class SmallHeap {
   private static final long TIMEOUT_MINUTES = 3;
 

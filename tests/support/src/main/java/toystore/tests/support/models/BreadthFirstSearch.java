@@ -14,9 +14,10 @@ import org.jspecify.annotations.Nullable;
  * the first state that violates an invariant. Because the search is breadth first, no shorter
  * sequence of steps leads to a violation.
  *
- * <p>The search keeps a complete state in memory only until it has explored the state. For each
- * explored state, the search keeps only the key and two numbers. To report a violation, the search
- * repeats the steps from the start.
+ * <p>The search keeps a complete state in memory only until it has explored the state. Afterwards
+ * it keeps only the state's {@link ModelState#key}, the number of its predecessor, and the index of
+ * the step that led to it. To report a violation, the search replays these steps from the start
+ * state.
  *
  * @param <S> the class of the states
  */
@@ -34,8 +35,9 @@ public final class BreadthFirstSearch<S extends ModelState<S>> {
   private final LongHashSet seen = new LongHashSet();
   private final Queue<S> frontier = new ArrayDeque<>();
 
-  // States are numbered. A state's number is its index in both arrays. The first array contains the
-  // number of the predecessor. The second array tells which successor of the predecessor it is.
+  // States are numbered in the order of their discovery. For state n, predecessors[n] is the number
+  // of the state from which the search reached it, and indexes[n] is the index of state n among the
+  // successors of that state.
   private int[] predecessors = new int[1 << 16];
   private int[] indexes = new int[1 << 16];
 

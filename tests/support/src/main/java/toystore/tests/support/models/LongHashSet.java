@@ -2,7 +2,10 @@ package toystore.tests.support.models;
 
 import java.util.Arrays;
 
-/** A set of longs without boxing, for the keys of the states that a search has found. */
+/**
+ * A hash set of unboxed longs. A search uses it for the {@link ModelState#key}s of the states that
+ * it has found.
+ */
 public final class LongHashSet {
   private long[] slots = new long[1 << 17];
   private int size;
@@ -10,7 +13,7 @@ public final class LongHashSet {
   /**
    * Adds a value.
    *
-   * @param value any value except -1, because -1 marks a free slot
+   * @param value any value except -1. A slot stores the value plus 1, and 0 marks a free slot
    * @return whether the value is new; false if the set already contained the value
    */
   public boolean add(long value) {
@@ -27,7 +30,7 @@ public final class LongHashSet {
     return true;
   }
 
-  /** The number of values in the set. */
+  /** Returns the number of values in the set. */
   public int size() {
     return size;
   }
@@ -42,8 +45,8 @@ public final class LongHashSet {
 
   private static int place(long[] slots, long stored) {
     int mask = slots.length - 1;
-    // Multiplicative hashing (Knuth, TAOCP 3, 6.4), because a key can consist of packed bits that
-    // are not hashed.
+    // Mixes the bits with multiplicative hashing (Knuth, TAOCP 3, 6.4). A value may simply be the
+    // fields of a state packed into a long, so its bits need not be evenly distributed.
     long mixed = stored * 0x9E3779B97F4A7C15L;
     int i = (int) (mixed >>> 32) & mask;
     while (slots[i] != 0 && slots[i] != stored) {

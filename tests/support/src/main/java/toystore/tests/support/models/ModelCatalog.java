@@ -3,9 +3,10 @@ package toystore.tests.support.models;
 import java.util.Arrays;
 
 /**
- * A model of the rules of the catalog for holds (reservations of stock). The model has one product,
- * and each hold has the quantity 1. The tests of the order module use this model to explore the
- * purchase protocol. The tests of the catalog module compare the production code with this model.
+ * A simplified model of how the catalog grants, settles and releases holds. The model has one
+ * product, and each hold is for one unit. The tests of the order module use this model to explore
+ * the purchase protocol. The tests of the catalog module compare the production code with this
+ * model.
  */
 public final class ModelCatalog {
   /** The answer to a request for a hold. */
@@ -20,7 +21,7 @@ public final class ModelCatalog {
       this.code = code;
     }
 
-    /** The number that stands for this constant in the packed state of a model. */
+    /** Returns the number that represents this constant when a model packs its state into bits. */
     public int code() {
       return code;
     }
@@ -39,7 +40,7 @@ public final class ModelCatalog {
       this.code = code;
     }
 
-    /** The number that stands for this constant in the packed state of a model. */
+    /** Returns the number that represents this constant when a model packs its state into bits. */
     public int code() {
       return code;
     }
@@ -122,7 +123,10 @@ public final class ModelCatalog {
     }
   }
 
-  /** Plants a bug that the search must find: the catalog forgets that a hold has ended. */
+  /**
+   * Makes the catalog forget a hold that was settled or released. Tests use this as a deliberate
+   * bug that their search of the model's states must find.
+   */
   public void forget(int hold) {
     if (holds[hold] == Status.SETTLED || holds[hold] == Status.RELEASED) {
       holds[hold] = Status.NEVER_MADE;

@@ -4,15 +4,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One state of a model that {@link BreadthFirstSearch} explores. For the search, a state is
- * immutable: no call of a method changes the results of later calls.
+ * One state of a model that {@link BreadthFirstSearch} explores. A state must behave as if it were
+ * immutable: no call of these methods may change the results of later calls.
  *
  * @param <S> the implementing class
  */
 public interface ModelState<S extends ModelState<S>> {
   /**
-   * Identifies the state. Two states have the same key only if the same steps are possible from
-   * both.
+   * Returns a number that identifies this state. The search treats states with equal keys as one
+   * state, so two states may have the same key only if the same steps are possible from both.
    */
   long key();
 

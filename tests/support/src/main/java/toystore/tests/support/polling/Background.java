@@ -3,7 +3,7 @@ package toystore.tests.support.polling;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 
-/** Runs a call that blocks beside the test. */
+/** Runs a blocking call in another thread, so that the test can continue meanwhile. */
 public final class Background {
   private Background() {}
 

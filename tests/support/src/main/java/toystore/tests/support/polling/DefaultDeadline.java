@@ -6,8 +6,9 @@ import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.LauncherSessionListener;
 
 /**
- * Sets the deadline of every poll that names none. Awaitility's own 10 s are too short while
- * several modules run their tests on two cores. JUnit finds this class as a service.
+ * Sets Awaitility's default timeout, which applies to every wait that specifies no timeout of its
+ * own. The built-in default of 10 s is too short when several modules run their tests at once on
+ * two cores. JUnit loads this class through {@code ServiceLoader}.
  */
 public final class DefaultDeadline implements LauncherSessionListener {
   @Override
@@ -15,7 +16,10 @@ public final class DefaultDeadline implements LauncherSessionListener {
     install();
   }
 
-  /** For a JVM that runs a test without JUnit. */
+  /**
+   * Sets the default timeout to one minute. A JVM that runs test code without JUnit must call this
+   * method itself.
+   */
   public static void install() {
     Awaitility.setDefaultTimeout(Duration.ofMinutes(1));
   }

@@ -14,9 +14,15 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 import org.opentest4j.TestAbortedException;
 
-/** Provides the one or two runs of a test with {@link RepeatedAfterPause}. */
+/**
+ * The JUnit extension behind {@link RepeatedAfterPause}. It runs a test once, and a second time if
+ * the first run failed after a pause of the JVM.
+ */
 final class PauseRepetition implements TestTemplateInvocationContextProvider {
-  /** A shorter pause does not reach any timeout of these tests. */
+  /**
+   * The shortest pause of the JVM after which a failed test runs again. A shorter pause cannot make
+   * any timeout in these tests expire.
+   */
   private static final Duration MIN_PAUSE = Duration.ofMillis(400);
 
   private static final Duration TICK = Duration.ofMillis(20);
@@ -32,7 +38,8 @@ final class PauseRepetition implements TestTemplateInvocationContextProvider {
   public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(
       ExtensionContext test) {
     FirstRun first = new FirstRun();
-    // JUnit asks for the second element only after the first run has ended.
+    // The stream is lazy, and JUnit asks for the second element only after the first run has ended.
+    // So the filter sees the result of the first run.
     return Stream.of(first, new TestTemplateInvocationContext() {})
         .filter(run -> run.equals(first) || first.failedAfterPause);
   }
@@ -49,7 +56,7 @@ final class PauseRepetition implements TestTemplateInvocationContextProvider {
     @Override
     public void beforeEach(ExtensionContext test) {
       Watch watch = new Watch();
-      // JUnit closes the values of the store after the test.
+      // After the test, JUnit closes all values in this extension store, which stops the thread.
       test.getStore(NAMESPACE).put(Watch.class, watch);
       Thread.ofPlatform().daemon().name("pause-watch").start(watch::run);
     }
@@ -68,7 +75,10 @@ final class PauseRepetition implements TestTemplateInvocationContextProvider {
     }
   }
 
-  /** Measures the longest time in which a thread that wants to run did not run. */
+  /**
+   * Measures the longest pause of the JVM. A thread wakes up every {@code TICK}, and records the
+   * longest time between two wake-ups.
+   */
   private static final class Watch implements AutoCloseable {
     private long lastTickNanos = System.nanoTime();
     private long longestNanos;

@@ -10,9 +10,10 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * Replaces {@code @Test} for a test of what happens while no process pauses, for example that a
- * group elects no other leader. If this JVM stood still and the test then fails, it runs once more,
- * and that result counts. Use this only if the real timeouts are the subject of the test.
+ * Replaces {@code @Test} on a test that is valid only if no process is paused, for example a test
+ * that a group keeps its leader. If the test fails after this JVM was paused, the test runs once
+ * more, and only the second result is used. Use this annotation only if the real timeouts are the
+ * subject of the test.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)

@@ -14,10 +14,12 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Gives blocks of adjacent ports to tests. Test classes that run at the same time run on different
- * threads. A thread never gets a block that belongs to another thread, even if all ports of this
- * block are free: the other test might be about to start a server, or have stopped one that it will
- * start again.
+ * Assigns blocks of adjacent ports to tests. A block belongs to the thread that got it, because
+ * test classes that run at the same time run on different threads.
+ *
+ * <p>A thread never gets a block that belongs to another thread, even if all ports of this block
+ * are free. The other test might be about to start a server, or might have stopped a server that it
+ * will start again.
  */
 final class PortBlocks {
   private final int firstPort;
@@ -32,9 +34,12 @@ final class PortBlocks {
   private final Map<Thread, Deque<Integer>> owned = new HashMap<>();
 
   /**
+   * Creates consecutive blocks that begin at {@code firstPort}.
+   *
    * @param size the number of ports in a block
    * @param count the number of blocks
-   * @param perThread the number of blocks that one thread gets in turn
+   * @param perThread the number of different blocks that a thread gets before it reuses its own
+   *     blocks
    */
   PortBlocks(int firstPort, int size, int count, int perThread) {
     this.firstPort = firstPort;
@@ -44,8 +49,10 @@ final class PortBlocks {
   }
 
   /**
-   * Returns the first port of a block whose ports are all free. A thread that has its number of
-   * blocks gets the one that it has not used for the longest time, or another if all are in use.
+   * Returns the first port of a block whose ports are all free. A thread that owns fewer than
+   * {@code perThread} blocks gets a new block, if one is available. Otherwise the thread gets the
+   * least recently used of its own free blocks. If all its own blocks are in use, it gets an
+   * additional block.
    */
   synchronized int next() {
     owned.keySet().removeIf(thread -> !thread.isAlive());
@@ -71,8 +78,11 @@ final class PortBlocks {
   }
 
   /**
-   * Does not listen. A process that another thread starts meanwhile has a copy of the socket for a
-   * moment, and a listening copy would keep the caller from the port.
+   * Returns whether a socket can bind to this port.
+   *
+   * <p>The test socket does not listen. If another thread starts a process meanwhile, that process
+   * briefly holds a copy of the socket. A listening copy would prevent the caller from binding to
+   * the port.
    */
   private static boolean isFree(int port) {
     try (Socket socket = new Socket(Proxy.NO_PROXY)) {

@@ -5,21 +5,28 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 
 /**
- * Ports that only the tests of this JVM use. A test can therefore stop a server and start it again
- * on the same port. The ports are below the range from which operating systems take ports for
- * outgoing connections.
+ * Provides ports that only the tests of this JVM use. A test can therefore stop a server and start
+ * it again on the same port. The ports are below the ephemeral range, from which operating systems
+ * take ports for outgoing connections.
  *
- * <p>The JVM reserves a region of ports: it listens on the first port of the region until it exits.
+ * <p>Each test JVM reserves one region (a range of ports). To mark the region as taken, the JVM
+ * listens on its first port until the JVM exits.
  */
 public final class TestPorts {
   private static final int FIRST_REGION = 13_000;
   private static final int REGIONS = 7;
   private static final int REGION_SIZE = 2_700;
 
-  /** The number of ports that a store needs above its port base. */
+  /**
+   * The number of consecutive ports that a store needs, beginning at its port base (its lowest
+   * port).
+   */
   private static final int STORE_SIZE = 240;
 
-  /** Enough for several threads with two stores each, and for ports that another program uses. */
+  /**
+   * The number of stores for which a region has ports. It is enough for several threads with two
+   * stores each, even if another program occupies some of the ports.
+   */
   private static final int STORES = 10;
 
   private static final ServerSocket RESERVATION = reserveRegion();

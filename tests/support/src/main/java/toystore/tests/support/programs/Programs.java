@@ -11,7 +11,10 @@ import java.util.List;
 public final class Programs {
   private Programs() {}
 
-  /** The command line of a JVM with the class path of this one. The caller may add arguments. */
+  /**
+   * Returns the command line that runs a main class in a new JVM with the class path of this JVM.
+   * The caller may append arguments to the list.
+   */
   public static List<String> java(Class<?> main, String... options) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -27,9 +30,9 @@ public final class Programs {
   }
 
   /**
-   * Runs a program without input, and fails unless it ends in time with exit code 0.
+   * Runs a program with empty input. Fails unless the program ends in time with exit code 0.
    *
-   * @return its output and its error output, as in a terminal
+   * @return the program's standard output and standard error, interleaved as in a terminal
    */
   public static String run(ProcessBuilder program, Duration limit)
       throws IOException, InterruptedException {

@@ -5,7 +5,10 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Makes short texts of the signs and words that mean something in CSV, YAML or a URL. */
+/**
+ * Generates short random texts from characters and words that have a special meaning in CSV, YAML
+ * or URLs.
+ */
 public final class RandomTexts {
   private static final List<String> PIECES =
       Stream.concat(
@@ -15,7 +18,10 @@ public final class RandomTexts {
 
   private RandomTexts() {}
 
-  /** One to six pieces, without a control character. */
+  /**
+   * Returns a text of one to six random special characters or words. The text contains no control
+   * character.
+   */
   public static String printable(Random random) {
     return random
         .ints(1 + random.nextInt(6), 0, PIECES.size())
@@ -23,7 +29,7 @@ public final class RandomTexts {
         .collect(Collectors.joining());
   }
 
-  /** A printable text that can be the name of a product. */
+  /** Returns a text like {@link #printable} that is also a valid product name. */
   public static String name(Random random) {
     String name = printable(random).strip();
     return name.matches("\\.{0,2}") ? name(random) : name;

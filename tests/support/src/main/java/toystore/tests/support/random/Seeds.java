@@ -2,11 +2,17 @@ package toystore.tests.support.random;
 
 import java.util.Random;
 
-/** Gives a random test its seed, and prints it, so that {@code -Dseed} can repeat the run. */
+/**
+ * Provides the seed of a randomized test and prints it, so that a developer can repeat the run with
+ * {@code -Dseed}.
+ */
 public final class Seeds {
   private Seeds() {}
 
-  /** The value of the property {@code seed}, or a new seed if it has none. */
+  /**
+   * Prints and returns the value of the system property {@code seed}, or a new seed if the property
+   * is not set.
+   */
   public static long printed() {
     long seed = Long.getLong("seed", System.nanoTime());
     System.out.println("seed " + seed);

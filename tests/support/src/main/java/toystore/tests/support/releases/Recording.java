@@ -14,21 +14,25 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Reads a file that a release has written. A line has bytes as hexadecimal digits or as a JSON
- * object, and may begin with a word that says what they are.
+ * Reads a file of encoded values that an earlier release of the store has written. Tests use it to
+ * check that the current code still decodes and encodes these values in the same way.
  *
- * <p>The file of the same name with the ending {@code .values} says what the bytes mean. Each of
- * its lines has a class, and a value as {@link ValueText} prints it. If you rename a class or a
- * field, rename it there too. Nothing else in the two files may change.
+ * <p>Each line of the recorded file contains the bytes of one value, as hexadecimal digits or as a
+ * JSON object. A line may begin with a word that labels the value.
+ *
+ * <p>A second file, with the same name and the extension {@code .values}, contains the expected
+ * results of decoding. Each of its lines has a class name, followed by the value as {@link
+ * ValueText} prints it. If you rename a class or a field, rename it in that file too. Nothing else
+ * in the two files may change.
  */
 public final class Recording {
-  /** Makes a value of bytes. */
+  /** Decodes bytes into a value. */
   @FunctionalInterface
   public interface Decoder<T> {
     T decode(byte[] bytes) throws IOException;
   }
 
-  /** Makes a value of a given class of bytes. */
+  /** Decodes bytes into a value of the given class. */
   @FunctionalInterface
   public interface TypedDecoder {
     Object decode(byte[] bytes, Class<?> type) throws IOException;
@@ -37,7 +41,10 @@ public final class Recording {
   private final Deque<String> lines;
   private final Deque<String> values;
 
-  /** Opens a file in the package of a test. */
+  /**
+   * Opens a recorded file and its {@code .values} file, which are resources in the package of the
+   * test class.
+   */
   public Recording(Class<?> test, String file) throws IOException {
     lines = lines(test, file);
     values = lines(test, file.replaceFirst("\\.\\w+$", ".values"));
@@ -49,7 +56,7 @@ public final class Recording {
     }
   }
 
-  /** Whether a value has not been read yet. */
+  /** Returns whether the {@code .values} file has a value that has not been read yet. */
   public boolean hasValue() {
     return !values.isEmpty();
   }
@@ -62,12 +69,17 @@ public final class Recording {
     }
   }
 
-  /** Whether there is a next value, and it has this class or interface. */
+  /**
+   * Returns whether there is another expected value, and that value is an instance of this type.
+   */
   public boolean nextIs(Class<?> type) {
     return hasValue() && type.isAssignableFrom(nextType());
   }
 
-  /** Reads the next line. Its bytes must give the released value, and this value the same bytes. */
+  /**
+   * Decodes the next line and returns its value. Fails unless the value matches the next expected
+   * value, and encoding it again yields the recorded bytes.
+   */
   public <T> T read(Decoder<T> decoder, Function<? super T, byte[]> encoder) throws IOException {
     byte[] released = nextBytes();
     T value = checked(decoder.decode(released));
@@ -76,7 +88,11 @@ public final class Recording {
     return value;
   }
 
-  /** Reads the next line, which has a form that the store still reads, but no longer writes. */
+  /**
+   * Decodes the next line, checks it against the next expected value, and returns the value. Does
+   * not encode the value again, so use this method for an old format that the store reads but does
+   * not write.
+   */
   public <T> T read(Decoder<T> decoder) throws IOException {
     return checked(decoder.decode(nextBytes()));
   }
@@ -86,7 +102,10 @@ public final class Recording {
     return value;
   }
 
-  /** Reads all remaining lines like {@link #read}, and returns their values. */
+  /**
+   * Decodes, checks and encodes all remaining lines like {@link #read(Decoder, Function)}, and
+   * returns their values.
+   */
   public List<Object> readAll(TypedDecoder decoder, Function<Object, byte[]> encoder)
       throws IOException {
     List<Object> read = new ArrayList<>();
@@ -98,13 +117,20 @@ public final class Recording {
     return read;
   }
 
-  /** Takes a line without a value of its own, which follows from earlier values. */
+  /**
+   * Consumes the next line of the recorded file and returns its bytes, without consuming an
+   * expected value. A test calls this method for a line that has no entry in the {@code .values}
+   * file, because the test derives the line's expected content from earlier values.
+   */
   public byte[] nextBytes() {
     String line = lines.remove().replaceFirst("^[a-z]+ ", "");
     return line.startsWith("{") ? line.getBytes(UTF_8) : HexFormat.of().parseHex(line);
   }
 
-  /** The lines that have not been taken. Fails unless all values were read. */
+  /**
+   * Returns the lines of the recorded file that have not been consumed. Fails unless all expected
+   * values were read.
+   */
   public List<String> rest() {
     assertEquals(List.of(), List.copyOf(values), "values that were not read");
     return List.copyOf(lines);

@@ -12,14 +12,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prints records with the names of their fields, whatever their {@code toString} hides. A field
- * that is null is left out, like an added flag that is false, so a record keeps its text when it
- * gets an optional field.
+ * Converts a value to the text that a {@link Recording} compares with the expected value. A record
+ * is printed with the names and values of its fields, even of fields that its {@code toString}
+ * omits.
+ *
+ * <p>A field that is null is left out. So is a boolean field that is false and has the annotation
+ * {@code @Added}, which marks fields that a later release has added. The text of an old value
+ * therefore stays the same when its record gets an optional field.
  */
 final class ValueText {
   /**
-   * Methods whose results outlast a release, and are printed like fields: the digest by which the
-   * store recognises a repeated request, and the code on a ticket.
+   * The names of methods whose results are printed like fields, because these results must stay the
+   * same in later releases. {@code key()} returns the digest by which the store recognises a
+   * repeated request, and {@code text()} returns the code on a ticket.
    */
   private static final List<String> COMPUTED = List.of("key", "text");
 
@@ -53,7 +58,11 @@ final class ValueText {
     return text.toString();
   }
 
-  /** This module cannot import the annotation, because the engines' tests depend on it. */
+  /**
+   * Returns whether a field is a boolean with the annotation {@code @Added}. The annotation is
+   * recognised by its name. This module cannot import it from the store's protocol module, because
+   * the tests of the Raft engines depend on this module.
+   */
   private static boolean isAddedFlag(Method accessor) {
     return accessor.getReturnType() == boolean.class
         && Stream.of(accessor.getAnnotations())

@@ -1,4 +1,7 @@
-/** Holds the codecs to the bytes that releases have written. */
+/**
+ * Checks that the current encoders and decoders are compatible with the bytes that earlier releases
+ * have written.
+ */
 @NullMarked
 package toystore.tests.support.releases;
 

@@ -17,7 +17,10 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import toystore.tests.support.ports.TestPorts;
 
-/** SeaweedFS on loopback, with one empty bucket. {@code .ci/run} installs it. */
+/**
+ * An S3 server for tests. It runs SeaweedFS on the loopback interface, with one empty bucket. The
+ * script {@code .ci/run} installs SeaweedFS.
+ */
 public final class S3Server implements AutoCloseable {
   public static final String BUCKET = "s3://backups";
 
@@ -89,7 +92,7 @@ public final class S3Server implements AutoCloseable {
       Awaitility.await("SeaweedFS")
           .ignoreExceptions()
           .until(() -> {
-            // The first file creates the bucket.
+            // SeaweedFS creates the bucket when the first object is written to it.
             write("first", new byte[4096]);
             return send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/healthz")))
                 != null;
@@ -101,7 +104,10 @@ public final class S3Server implements AutoCloseable {
     }
   }
 
-  /** The file for the option {@code --credentials}. */
+  /**
+   * Returns the file with this server's address and access key, which a test passes to toyctl's
+   * option {@code --credentials}.
+   */
   public Path credentials() {
     return directory.resolve("credentials");
   }
@@ -118,7 +124,10 @@ public final class S3Server implements AutoCloseable {
     var _ = send(object(key).PUT(HttpRequest.BodyPublishers.ofByteArray(content)));
   }
 
-  /** Deletes an object, or all with a prefix. */
+  /**
+   * Deletes the object with this name. If the name is a directory-like prefix, deletes all objects
+   * below it.
+   */
   public void delete(String key) throws IOException {
     var _ = send(object(key + "?recursive=true").DELETE());
   }

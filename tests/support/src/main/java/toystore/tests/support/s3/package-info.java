@@ -1,4 +1,4 @@
-/** A real server of S3 for the tests of backups. */
+/** A real S3 server for the tests of backups. */
 @NullMarked
 package toystore.tests.support.s3;
 

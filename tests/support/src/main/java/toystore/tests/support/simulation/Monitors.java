@@ -7,8 +7,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces the monitors of {@code synchronized}. The JDK resumes a virtual thread that waits for a
- * monitor on a thread of its own, so the order would not be repeatable.
+ * Implements the monitors of {@code synchronized} for a {@link Simulation}. The JVM's own monitors
+ * would make the order of threads unrepeatable, because the JDK uses an internal thread, which the
+ * simulation does not control, to wake a virtual thread that waits for a monitor.
  */
 final class Monitors {
   private static final class Monitor {

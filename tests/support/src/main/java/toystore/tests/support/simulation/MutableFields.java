@@ -12,19 +12,20 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Knows which fields of classes can change after an object was created. */
+/**
+ * Finds out which fields of a class are not final, by reading the class file. The result is cached
+ * for each class.
+ */
 final class MutableFields {
   private final ClassLoader loader;
   private final Map<String, Set<String>> byClass = new HashMap<>();
 
-  /**
-   * @param loader provides the class files
-   */
+  /** Creates an instance that reads class files through the given class loader. */
   MutableFields(ClassLoader loader) {
     this.loader = loader;
   }
 
-  /** Whether an instruction reads or writes a field that is not final. */
+  /** Returns whether an instruction reads or writes a field that is not final. */
   synchronized boolean isAccessedBy(FieldInstruction access) {
     return byClass
         .computeIfAbsent(access.owner().asInternalName(), this::read)

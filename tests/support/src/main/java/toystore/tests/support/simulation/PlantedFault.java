@@ -23,8 +23,9 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import toystore.tests.support.files.FileTrees;
 
 /**
- * A fault that a test plants to show that a check finds it. The fault replaces text in a copy of
- * the store's sources, so the store needs no switches for faults.
+ * A deliberate bug that a test inserts ("plants") into the store, to show that a check detects the
+ * bug. The bug is made by replacing text in a copy of the store's source files, so the production
+ * code needs no switches that turn on bugs.
  */
 public final class PlantedFault {
   private record Change(String file, String right, String wrong) {}
@@ -36,26 +37,29 @@ public final class PlantedFault {
   }
 
   /**
-   * A fault that consists of one change.
+   * Returns a fault that consists of one text replacement.
    *
-   * @param file a source or resource, below the directory of the package {@code toystore}
-   * @param right text that must occur exactly once in the file
+   * @param file the path of a source file or resource, relative to the directory of the package
+   *     {@code toystore}
+   * @param right the correct text, which must occur exactly once in the file
+   * @param wrong the faulty text that replaces it
    */
   public static PlantedFault in(String file, String right, String wrong) {
     return new PlantedFault(List.of(new Change(file, right, wrong)));
   }
 
-  /** Returns this fault with one more change. */
+  /** Returns a copy of this fault with one more text replacement. */
   public PlantedFault and(String file, String right, String wrong) {
     return new PlantedFault(
         Stream.concat(changes.stream(), Stream.of(new Change(file, right, wrong))).toList());
   }
 
   /**
-   * Returns the text of each changed file. Compiles nothing.
+   * Returns the new text of each changed file, by path. Compiles nothing.
    *
-   * @throws IllegalStateException if the fault does not fit the sources. An {@link AssertionError}
-   *     could be mistaken for the finding of the fault
+   * @throws IllegalStateException if a file is missing, or does not contain the text to replace
+   *     exactly once. This is not an {@link AssertionError}, because a test could mistake that
+   *     error for a check that has detected the fault
    */
   public Map<String, String> changedSources() throws IOException {
     Map<String, String> texts = new LinkedHashMap<>();
@@ -85,8 +89,8 @@ public final class PlantedFault {
   }
 
   /**
-   * Compiles the changed files into a directory, and returns it. A process has the fault if the
-   * directory comes first on its class path.
+   * Writes the changed files into a directory, compiles them there, and returns the directory. A
+   * process has the fault if the directory comes first on its class path.
    */
   public Path plant(Path directory) throws IOException {
     List<String> sources = new ArrayList<>();
@@ -110,7 +114,9 @@ public final class PlantedFault {
   }
 
   /**
-   * Plants the fault, and returns the class files for a {@link ReplacingLoader} in this process.
+   * Compiles the changed files into a directory, and returns a class loader that provides the
+   * faulty class files instead of the original ones. Pass it to a {@link ReplacingLoader} to run
+   * the faulty code in this process.
    */
   public ClassLoader classFiles(Path directory) throws IOException {
     return new URLClassLoader(

@@ -6,9 +6,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 
 /**
- * A small program whose threads a {@link Simulation} interleaves. Each interleaving has a new
- * object of the scenario. An exception on any thread is a finding, and so is a thread that never
- * ends.
+ * A small concurrent program that a {@link Simulation} runs with different interleavings of its
+ * threads, to find races. Each run uses a new instance of the scenario. A run fails if any thread
+ * throws an exception, or if a thread never ends.
  */
 public abstract class RaceScenario implements LongFunction<Simulation> {
   /** The work of one thread. */
@@ -18,8 +18,9 @@ public abstract class RaceScenario implements LongFunction<Simulation> {
   }
 
   /**
-   * A limit on the virtual clock. The scenarios have much longer timeouts and heartbeat intervals,
-   * so no timer hides a lost wake-up.
+   * The simulated time within which all actors of a {@link #race} must end. The timeouts and
+   * heartbeat intervals in the scenarios are much longer. So a thread that has missed a wake-up
+   * cannot be woken by a timer in time, which would hide the bug.
    */
   private static final long LIMIT_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
 
@@ -42,7 +43,10 @@ public abstract class RaceScenario implements LongFunction<Simulation> {
     return simulation;
   }
 
-  /** Runs each actor on its own thread, and returns when all actors have ended. */
+  /**
+   * Runs each actor on its own thread, and returns when all actors have ended. The run fails if
+   * this takes longer than {@code LIMIT_NANOS}.
+   */
   protected static void race(Actor... actors) throws InterruptedException {
     Simulation.Event limit =
         Simulation.current().after(LIMIT_NANOS, null, () -> check(false, "an actor still waits"));
@@ -59,7 +63,10 @@ public abstract class RaceScenario implements LongFunction<Simulation> {
     limit.cancel();
   }
 
-  /** Starts a thread without a limit on its time. */
+  /**
+   * Runs an actor on a new thread. Unlike {@link #race}, this method does not wait for the actor,
+   * and sets no time limit.
+   */
   protected static void start(String name, Actor actor) {
     start(Simulation.current().runningProcess(), name, actor);
   }
@@ -78,7 +85,10 @@ public abstract class RaceScenario implements LongFunction<Simulation> {
             });
   }
 
-  /** Fails the interleaving unless the condition is true, even if the caller catches all errors. */
+  /**
+   * Fails the current run if the condition is false. The failure is also reported directly to the
+   * simulation, so the run fails even if the caller catches the {@link AssertionError}.
+   */
   public static void check(boolean condition, String finding) {
     if (!condition) {
       AssertionError error = new AssertionError(finding);

@@ -5,11 +5,14 @@ import java.lang.constant.MethodTypeDesc;
 import java.util.Map;
 import java.util.Set;
 
-/** What {@link SimulationLoader} replaces, what it leaves as it is, and what it refuses. */
+/**
+ * Lists the JDK classes and methods that {@link SimulationLoader} replaces, allows unchanged, or
+ * forbids in the classes that it loads for a simulation.
+ */
 final class Replacements {
   static final ClassDesc THREAD_BUILDER = ClassDesc.of(SimulatedThreadBuilder.class.getName());
 
-  /** The classes whose instances are replaced by instances of a subclass. */
+  /** Maps the name of a JDK class to the simulated subclass that is instantiated instead of it. */
   private static final Map<String, Class<?>> CREATED =
       Map.of(
           "java.net.Socket", SimulatedSocket.class,
@@ -17,7 +20,10 @@ final class Replacements {
           "java.util.concurrent.ThreadPoolExecutor", SimulatedExecutor.class,
           "java.util.concurrent.LinkedBlockingQueue", SimulatedQueue.class);
 
-  /** The methods that {@link SimulatedJdk} replaces. */
+  /**
+   * The JDK methods that {@link SimulatedJdk} replaces. A suffix such as {@code /2} selects only
+   * the overloads with that number of parameters.
+   */
   private static final Set<String> CALLS =
       Set.of(
           "java.lang.System.nanoTime",
@@ -38,7 +44,11 @@ final class Replacements {
           "java.time.LocalDateTime.now",
           "java.nio.channels.AsynchronousFileChannel.force");
 
-  /** Of these classes, only the listed methods may be called unchanged. */
+  /**
+   * JDK classes of which simulated code may use only some methods. The values are the methods that
+   * may be called unchanged. Every other method of these classes is forbidden, unless {@link
+   * #CALLS} replaces it.
+   */
   private static final Map<String, Set<String>> UNCHANGED =
       Map.of(
           "java.lang.Thread",
@@ -77,7 +87,10 @@ final class Replacements {
 
   private Replacements() {}
 
-  /** Refuses threads, and random numbers without a seed. */
+  /**
+   * Throws an exception if a constructor call creates a {@code Thread}, or a {@code Random} without
+   * a seed. The simulation could not control these objects.
+   */
   static void requireAllowedToCreate(ClassDesc owner, MethodTypeDesc type) {
     boolean unseeded = name(owner).equals("java.util.Random") && type.parameterCount() == 0;
     if (unseeded || name(owner).equals("java.lang.Thread")) {
@@ -85,7 +98,9 @@ final class Replacements {
     }
   }
 
-  /** The name of a class as in source code, with {@code $} before nested classes. */
+  /**
+   * Returns the fully qualified name of a class, with {@code $} before the name of a nested class.
+   */
   static String name(ClassDesc type) {
     String descriptor = type.descriptorString();
     return type.isClassOrInterface()
@@ -98,7 +113,10 @@ final class Replacements {
     return replacement == null ? type : ClassDesc.of(replacement.getName());
   }
 
-  /** Whether threads use the objects of this class together without a lock of their own. */
+  /**
+   * Returns whether this is a class of {@code java.util.concurrent} other than a lock, such as an
+   * atomic variable or a concurrent map. Threads share such objects without locking them.
+   */
   static boolean isConcurrent(ClassDesc type) {
     String name = name(type);
     return name.startsWith("java.util.concurrent.") && !name.contains(".locks.");
@@ -113,7 +131,7 @@ final class Replacements {
   }
 
   /**
-   * Whether {@link SimulatedJdk} replaces a method.
+   * Returns whether {@link SimulatedJdk} replaces a method.
    *
    * @throws UnsupportedOperationException if simulated classes must not call this method
    */

@@ -18,11 +18,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Loads classes again, and replaces some of their methods. A test can thus observe the calls of a
- * method, or stand in for it, in classes that have no interface for this purpose.
+ * A class loader that loads its own copies of some classes, and redirects their calls of selected
+ * methods to static replacement methods. A test can thus observe or stub a method, even if the
+ * production code offers no interface for that.
  */
 public class ReplacingLoader extends ClassLoader {
-  /** Provides the class files as they were built. */
+  /** The class loader that provides the original class files, without a {@link PlantedFault}. */
   public static final ClassLoader UNCHANGED = ReplacingLoader.class.getClassLoader();
 
   final ClassFile classFile =
@@ -37,12 +38,14 @@ public class ReplacingLoader extends ClassLoader {
   /**
    * Creates a class loader.
    *
-   * @param classFiles {@link #UNCHANGED}, or {@link PlantedFault#classFiles}
-   * @param loaded the prefixes of the names of all classes that this class loader loads
-   * @param replaced for the full name of a method, the name of a class with a static method of the
-   *     same name, which is called instead. If the method belongs to an object, this object is the
-   *     first parameter of the static method. Calls in the class with the static method itself are
-   *     not replaced
+   * @param classFiles the source of the class files: {@link #UNCHANGED}, or the result of {@link
+   *     PlantedFault#classFiles}
+   * @param loaded the name prefixes of the classes of which this class loader loads its own copies
+   * @param replaced maps the fully qualified name of each method to replace to the name of the
+   *     class that contains its replacement. The replacement is a static method with the same name.
+   *     If the original is an instance method, the replacement gets the receiver as its first
+   *     parameter. Calls within the replacement's own class are not redirected, so the replacement
+   *     can call the original
    */
   public ReplacingLoader(
       ClassLoader classFiles, List<String> loaded, Map<String, String> replaced) {
@@ -53,7 +56,8 @@ public class ReplacingLoader extends ClassLoader {
 
   @Override
   protected final Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-    // Each copy of TestPorts would reserve one of the few regions of ports.
+    // The package with TestPorts is never copied. Each copy of that class would reserve another of
+    // the few port ranges that test JVMs can use.
     if (loaded.stream().noneMatch(name::startsWith)
         || name.startsWith("toystore.tests.support.ports.")) {
       return super.loadClass(name, resolve);
@@ -77,7 +81,7 @@ public class ReplacingLoader extends ClassLoader {
     }
   }
 
-  /** Returns the class file of a class with the replaced calls. */
+  /** Returns a copy of a class file in which the calls of the replaced methods are redirected. */
   byte[] rewrite(byte[] original) {
     if (replaced.isEmpty()) {
       return original;
@@ -98,7 +102,10 @@ public class ReplacingLoader extends ClassLoader {
     }
   }
 
-  /** Refuses references such as {@code object::method}, which this class loader cannot replace. */
+  /**
+   * Throws an exception if the instruction is a method reference, such as {@code object::method},
+   * to a replaced method. This class loader can redirect only direct calls.
+   */
   final void requireNoReplacedMethod(InvokeDynamicInstruction call) {
     for (var argument : call.bootstrapArgs()) {
       if (argument instanceof DirectMethodHandleDesc handle
@@ -108,7 +115,10 @@ public class ReplacingLoader extends ClassLoader {
     }
   }
 
-  /** Writes the call of the replacement, if the called method is replaced. */
+  /**
+   * Emits a call of the replacement and returns true, if the called method is replaced. Otherwise
+   * emits nothing and returns false.
+   */
   final boolean replace(ClassDesc self, CodeBuilder code, InvokeInstruction call) {
     ClassDesc owner = call.owner().asSymbol();
     String name = call.name().stringValue();
@@ -120,7 +130,10 @@ public class ReplacingLoader extends ClassLoader {
     return true;
   }
 
-  /** The type of a static method that replaces the called method. */
+  /**
+   * Returns the signature of the static method that replaces the called method. For an instance
+   * method, the receiver becomes the first parameter.
+   */
   static MethodTypeDesc withObject(InvokeInstruction call) {
     MethodTypeDesc type = call.typeSymbol();
     return call.opcode() == Opcode.INVOKESTATIC

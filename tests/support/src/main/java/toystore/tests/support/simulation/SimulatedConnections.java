@@ -9,11 +9,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The network between the machines of a simulation. It delivers the bytes of a connection in order.
- * While a link is cut, TCP repeats what is lost, so the bytes arrive after the link works again.
+ * The network between the machines of a {@link Simulation}. It delivers the bytes of a connection
+ * in order. Bytes that are sent over a cut link are retransmitted, as in TCP, so they arrive when
+ * the link works again.
  */
 public final class SimulatedConnections {
-  /** A machine listens at this port plus its number. */
+  /** The base of the port numbers: machine n listens on port {@code FIRST_PORT + n}. */
   public static final int FIRST_PORT = 10_000;
 
   static final long RETRY_NANOS = 50_000_000;
@@ -31,13 +32,20 @@ public final class SimulatedConnections {
     this.simulation = simulation;
   }
 
-  /** Sets how long a delivery takes. Some deliveries take up to a thousand times longer. */
+  /**
+   * Sets the latency of the network. A delivery normally takes a random time of up to {@code
+   * maxNanos}. Of 1,000 deliveries, about {@code slowDeliveriesPer1000} take up to a thousand times
+   * longer.
+   */
   public void setLatency(long maxNanos, int slowDeliveriesPer1000) {
     maxLatencyNanos = maxNanos;
     slowPer1000 = slowDeliveriesPer1000;
   }
 
-  /** Cuts the link in this direction only. */
+  /**
+   * Cuts the link from machine {@code from} to machine {@code to}. The opposite direction is not
+   * affected.
+   */
   public void cut(int from, int to) {
     simulation.trace("cut", 100L * from + to);
     cut.add(new Link(from, to));
@@ -49,7 +57,10 @@ public final class SimulatedConnections {
     cut.clear();
   }
 
-  /** A machine without power neither answers nor closes its connections. */
+  /**
+   * Turns the power of a machine on or off. A machine without power sends and receives nothing, so
+   * its peers get no answers and do not see its connections close.
+   */
   public void setPower(int machine, boolean on) {
     if (on) {
       withoutPower.remove(machine);
@@ -58,7 +69,7 @@ public final class SimulatedConnections {
     }
   }
 
-  /** Whether a packet in this direction arrives now. */
+  /** Returns whether a packet can currently get from machine {@code from} to machine {@code to}. */
   public boolean delivers(int from, int to) {
     return !withoutPower.contains(from)
         && !withoutPower.contains(to)

@@ -8,7 +8,10 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** Replaces a {@link ThreadPoolExecutor} that has one thread and ends this thread when it idles. */
+/**
+ * Replaces a single-threaded {@link ThreadPoolExecutor} in a {@link Simulation}. The thread ends
+ * whenever no task is left, and the next task starts a new thread.
+ */
 public final class SimulatedExecutor extends ThreadPoolExecutor {
   private final Deque<Runnable> tasks = new ArrayDeque<>();
   private boolean running;

@@ -88,12 +88,18 @@ public final class SimulatedJdk {
     lock.lock();
   }
 
-  /** Called before each access to data that threads may share. */
+  /**
+   * Sometimes pauses the calling thread, so that other threads can run. {@link SimulationLoader}
+   * can insert a call of this method before each access to data that threads may share.
+   */
   public static void accessSharedData() {
     Simulation.maybePreemptAtAccess();
   }
 
-  /** The caller holds the lock of the condition. */
+  /**
+   * Replaces {@link Condition#awaitNanos}, with a timeout on the simulated clock. The caller must
+   * hold the lock of the condition.
+   */
   @SuppressWarnings("WaitNotInLoop") // the caller loops
   public static long awaitNanos(Condition condition, long nanos) throws InterruptedException {
     Simulation simulation = Simulation.current();
@@ -116,8 +122,8 @@ public final class SimulatedJdk {
     if (lock.tryLock()) {
       return true;
     }
-    // The thread must wait in the queue of the lock. Otherwise, it could wait forever beside
-    // others.
+    // Waits in the lock's own queue, and implements the timeout with an interrupt. A thread that
+    // only polled the lock could starve while other threads keep taking the lock.
     Interruption timeout = new Interruption(Simulation.current(), unit.toNanos(time));
     try {
       lock.lockInterruptibly();
@@ -148,7 +154,10 @@ public final class SimulatedJdk {
     }
   }
 
-  /** Interrupts the current thread after some time. */
+  /**
+   * A timer that interrupts the thread that created it after a given simulated time. It adds a
+   * timeout to a blocking call of the JDK.
+   */
   private static final class Interruption {
     private final Simulation.Event timer;
     private boolean happened;
@@ -169,7 +178,10 @@ public final class SimulatedJdk {
       return happened;
     }
 
-    /** Also removes the interrupt, if the thread has not noticed it. */
+    /**
+     * Cancels the timer. If the timer has already fired, clears the thread's interrupt flag, which
+     * is still set if the blocking call returned normally.
+     */
     private void cancel() {
       timer.cancel();
       if (happened) {
@@ -227,7 +239,9 @@ public final class SimulatedJdk {
   }
 
   /**
-   * Follows from the simulated time, so it changes no other choice of a seed, and is not unique.
+   * Returns a UUID that is derived from the simulated clock, and is therefore not guaranteed to be
+   * unique. This method takes no numbers from the simulation's random generator, so a call does not
+   * change the other random choices of a run.
    */
   public static UUID randomUUID() {
     SplittableRandom bits = new SplittableRandom(nanoTime());

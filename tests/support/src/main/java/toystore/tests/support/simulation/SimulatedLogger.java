@@ -4,7 +4,10 @@ import java.text.MessageFormat;
 import java.util.ResourceBundle;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the messages of simulated classes to the journal of the simulation. */
+/**
+ * Sends the log messages of simulated classes to {@link Simulation#journal()}, the simulation's
+ * text record of a run.
+ */
 final class SimulatedLogger implements System.Logger {
   private final String name;
 

@@ -4,14 +4,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A process in a {@link Simulation}: the threads, sockets and the clock that end together. A
- * process runs on a machine, which may start another process after this one has ended.
+ * A process in a {@link Simulation}. It has its own threads, sockets and clock, which all end when
+ * the process is killed. A process runs on a simulated machine, which may start another process
+ * afterwards.
  */
 public final class SimulatedProcess {
   final int machine;
   final Thread.Builder threads;
 
-  /** The tasks that became ready while this process was suspended. */
+  /**
+   * The tasks that resume the threads that became runnable while this process was suspended. They
+   * are scheduled when the suspension ends.
+   */
   final List<Runnable> suspendedTasks = new ArrayList<>();
 
   final List<SimulatedSocket> sockets = new ArrayList<>();
@@ -24,7 +28,9 @@ public final class SimulatedProcess {
     this.threads = VirtualThreads.builder(task -> simulation.ready(this, task));
   }
 
-  /** Whether this process runs. A process that was killed never runs again. */
+  /**
+   * Returns whether this process has not been killed. A process that was killed never runs again.
+   */
   public boolean isAlive() {
     return alive;
   }

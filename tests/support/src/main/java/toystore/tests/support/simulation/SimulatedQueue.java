@@ -7,7 +7,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Replaces a {@link LinkedBlockingQueue}, whose waits with a time limit use the real clock. */
+/**
+ * Replaces a {@link LinkedBlockingQueue} in a {@link Simulation}. The timed {@code poll} of this
+ * class uses the simulated clock, whereas that of the JDK uses the real clock.
+ */
 public final class SimulatedQueue<E> extends LinkedBlockingQueue<E> {
   private static final long serialVersionUID = 1;
 

@@ -25,17 +25,26 @@ import org.jspecify.annotations.Nullable;
 
 /** One end of a connection in a {@link Simulation}. */
 public final class SimulatedSocket extends Socket {
-  /** As much as the buffers of both ends hold. */
+  /**
+   * The number of sent but unread bytes above which a write blocks. It models the sender's and the
+   * receiver's socket buffers together.
+   */
   private static final int MAX_BYTES_IN_FLIGHT = 300_000;
 
-  /** Stands for the end of the stream. Nobody sends an empty array. */
+  /**
+   * The marker for the end of the stream in {@link #received}. It cannot be confused with data,
+   * because a write never sends an empty array.
+   */
   private static final byte[] END = {};
 
   private final Simulation simulation = Simulation.current();
   private final SimulatedProcess process;
   private final int number;
 
-  /** What the other end has sent: first what has arrived, then what is under way. */
+  /**
+   * The chunks that the peer has sent and that this socket has not read completely, oldest first.
+   * The first {@code arrived} chunks are readable, and the remaining chunks are still in transit.
+   */
   private final Deque<byte[]> received = new ArrayDeque<>();
 
   private int arrived;
@@ -58,7 +67,10 @@ public final class SimulatedSocket extends Socket {
     process.sockets.add(this);
   }
 
-  /** Sets of sockets are iterated in the order of this value, which must be repeatable. */
+  /**
+   * Returns a hash code that is the same in every run with the same seed. The iteration order of a
+   * hash set of sockets depends on this value, and must be repeatable.
+   */
   @Override
   public int hashCode() {
     return number;
@@ -147,7 +159,10 @@ public final class SimulatedSocket extends Socket {
     var _ = simulation.after(simulation.network().latency(), null, () -> deliver(to));
   }
 
-  /** Delivers the oldest bytes that are under way. */
+  /**
+   * Delivers the oldest chunk that is in transit to the peer. Retries later if the network cannot
+   * reach the peer, and resets the connection if the peer has closed its socket.
+   */
   private void deliver(SimulatedSocket to) {
     if (!simulation.network().delivers(process.machine, to.process.machine)) {
       var _ = simulation.after(SimulatedConnections.RETRY_NANOS, null, () -> deliver(to));

@@ -2,7 +2,10 @@ package toystore.tests.support.simulation;
 
 import java.util.concurrent.ThreadFactory;
 
-/** Has the methods of {@link Thread.Builder} that simulated classes call. */
+/**
+ * Replaces {@link Thread.Builder} in a {@link Simulation}, and creates threads that the simulation
+ * schedules. It has only the methods that the simulated classes call.
+ */
 public final class SimulatedThreadBuilder {
   private String name = "";
 

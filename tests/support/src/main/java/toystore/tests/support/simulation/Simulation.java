@@ -14,26 +14,35 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs simulated processes on one real thread and on a virtual clock. The seed alone decides which
- * thread runs next and when each event happens, so the same seed repeats the same run.
+ * Runs simulated processes on one real thread and with a virtual clock. The seed alone determines
+ * which thread runs next and when each event happens, so the same seed repeats the same run.
  */
 public final class Simulation {
   /** Test classes that run simulations need a {@code @ResourceLock} with this name. */
   public static final String LOCK = "simulation";
 
   /**
-   * The processes call static methods of the JDK, so their replacements need a static field.
-   * Therefore, a JVM can run only one simulation at a time.
+   * The simulation that is running. The simulated code calls static methods of the JDK, and their
+   * replacements can find the simulation only through a static field. Therefore, a JVM can run only
+   * one simulation at a time.
    */
   private static @Nullable Simulation current;
 
-  /** How much time each reading of the clock takes, so that a thread that spins sees time pass. */
+  /**
+   * The time by which each read of the clock advances the clock. Without this, time would never
+   * pass for a thread that busy-waits.
+   */
   private static final long CLOCK_READ_NANOS = 50;
 
-  /** How long a thread is stopped at most when it accesses shared data. */
+  /**
+   * The maximum time for which a thread is paused when it is preempted at an access to shared data.
+   */
   private static final int MAX_PREEMPTION_NANOS = 100_000;
 
-  /** A delivery, a timer, the completion of a sync, or a fault. */
+  /**
+   * An action that is scheduled for a virtual time, such as a network delivery, a timer, the
+   * completion of an fsync, or a fault.
+   */
   static final class Event implements Comparable<Event> {
     private final long time;
     private final long number;
@@ -75,10 +84,14 @@ public final class Simulation {
   private int preemptionsPer1000;
   private int earlyReturnsPer1000;
 
-  /** The threads that have begun and not ended. */
+  /** The number of threads that have begun to run and have not ended. */
   private int begunThreads;
 
-  /** How long the thread that yields right now must wait before it is ready again. */
+  /**
+   * How long the thread that is yielding in {@link #pause} must wait before it may run again, or 0
+   * if no thread is doing so. This field passes the duration to {@code ready()}, which the yield
+   * calls.
+   */
   private long pauseNanos;
 
   private long now = 1_000_000_000;
@@ -89,17 +102,18 @@ public final class Simulation {
 
   /** Creates a simulation without processes, and makes it the current one. */
   public Simulation(long seed) {
-    // For seeds in sequence, the first numbers of a Random hardly differ.
+    // Scrambles the seed, because with consecutive seeds the first numbers of a Random hardly
+    // differ.
     this.random = new Random(new SplittableRandom(seed).nextLong());
     current = this;
   }
 
-  /** The simulation that runs now. */
+  /** Returns the simulation that is running. */
   public static Simulation current() {
     return Objects.requireNonNull(current, "no simulation is running");
   }
 
-  /** The only source of random numbers of this simulation. */
+  /** Returns the only source of random numbers of this simulation. */
   public Random random() {
     return random;
   }
@@ -108,7 +122,7 @@ public final class Simulation {
     return network;
   }
 
-  /** How long syncs take on each machine. */
+  /** Returns the object that sets how long an fsync takes on each machine. */
   public DiskConditions disks() {
     return disks;
   }
@@ -117,34 +131,46 @@ public final class Simulation {
     return monitors;
   }
 
-  /** Sets how often a thread lets others run before it takes a lock. */
+  /**
+   * Sets how often a thread yields to other threads just before it takes a lock, per 1,000 lock
+   * acquisitions.
+   */
   public void preempt(int per1000Locks) {
     preemptionsPer1000 = per1000Locks;
   }
 
-  /** Sets how often {@link LockSupport#parkNanos} returns for no reason, as its contract allows. */
+  /**
+   * Sets how many of 1,000 calls of {@link LockSupport#parkNanos} return spuriously, as the
+   * contract of that method allows.
+   */
   void returnEarly(int per1000Parks) {
     earlyReturnsPer1000 = per1000Parks;
   }
 
-  /** The virtual time in nanoseconds, which is the same for all processes. */
+  /** Returns the virtual time in nanoseconds, which is the same for all processes. */
   public long now() {
     return now;
   }
 
-  /** The number of deliveries, timers, completed syncs and faults so far. */
+  /**
+   * Returns the number of steps so far. A step is one scheduled event, such as a network delivery,
+   * a timer, the completion of an fsync, or a fault.
+   */
   public long steps() {
     return steps;
   }
 
-  /** A hash of everything that has happened, in order. */
+  /**
+   * Returns a hash of all events and scheduling decisions so far, in their order. Two runs with the
+   * same seed must have the same hash.
+   */
   public long hash() {
     return hash;
   }
 
   // Processes
 
-  /** Creates a process on this machine. */
+  /** Creates a process on the simulated machine with the given number. */
   public SimulatedProcess newProcess(int machine) {
     return new SimulatedProcess(this, machine);
   }
@@ -182,14 +208,17 @@ public final class Simulation {
     ended = true;
   }
 
-  /** Ends all threads of a process at once. The kernel closes its connections. */
+  /** Ends all threads of a process at once, and closes its connections as the kernel would. */
   public void kill(SimulatedProcess process) {
     trace("kill", process.machine);
     process.alive = false;
     network.processEnded(process);
   }
 
-  /** Stops all threads of a process for this time, as a hypervisor or a full memory does. */
+  /**
+   * Pauses all threads of a process for the given time. This happens to a real process when a
+   * hypervisor pauses its machine, or when the machine runs short of memory.
+   */
   public void suspend(SimulatedProcess process, long nanos) {
     trace("suspend", process.machine);
     process.suspended = true;
@@ -232,14 +261,17 @@ public final class Simulation {
     return now + runningProcess().clockOffset;
   }
 
-  /** Runs an action later, unless this process has ended by then. */
+  /**
+   * Schedules an action to run after the given virtual time. If {@code process} is not null and has
+   * been killed by then, the action does not run.
+   */
   Event after(long nanos, @Nullable SimulatedProcess process, Runnable action) {
     Event event = new Event(now + Math.max(0, nanos), eventNumber++, process, action);
     events.add(event);
     return event;
   }
 
-  /** Like {@link LockSupport#parkNanos}. */
+  /** Parks the current thread like {@link LockSupport#parkNanos}, but on the virtual clock. */
   void parkNanos(long nanos) {
     if (nanos > 0) {
       Thread thread = Thread.currentThread();
@@ -268,7 +300,7 @@ public final class Simulation {
     }
   }
 
-  /** Sometimes lets other threads run, as a kernel does at any time. */
+  /** Sometimes yields to other threads, to model that a kernel can preempt a thread at any time. */
   @SuppressWarnings("ThreadPriorityCheck") // the scheduler of this class runs a random thread next
   void maybePreempt() {
     if (preemptionsPer1000 > 0 && random.nextInt(1000) < preemptionsPer1000) {
@@ -277,13 +309,15 @@ public final class Simulation {
   }
 
   /**
-   * Sometimes stops the current thread for a moment, as a kernel does if other threads need the
-   * processor. Events can happen in the meantime. This is ten times less likely than a preemption
-   * before a lock, because there are many more accesses than locks.
+   * Sometimes pauses the current thread briefly before it accesses shared data, as a kernel does if
+   * other threads need the processor. Scheduled events can happen during the pause. This is ten
+   * times less likely than a preemption before a lock, because accesses are much more frequent than
+   * lock acquisitions.
    */
   static void maybePreemptAtAccess() {
     Simulation simulation = current;
-    // A class can also be used before a simulation starts, and between its steps.
+    // Simulated classes can also be called before a simulation starts, and between its steps. No
+    // simulated thread is running then, so there is nothing to pause.
     if (simulation != null
         && simulation.running != null
         && simulation.preemptionsPer1000 > 0
@@ -293,9 +327,14 @@ public final class Simulation {
   }
 
   /**
-   * Stops the current thread without parking it. A park would use up the wake-up of another thread,
-   * and a wake-up to make up for that would hide a lost one. In a static initializer, the JVM does
-   * not let a virtual thread leave its platform thread, so the thread continues at once.
+   * Pauses the current thread for the given virtual time, by yielding instead of parking.
+   *
+   * <p>Parking could consume the permit from another thread's {@code unpark}, which the simulated
+   * code still needs. An additional {@code unpark} could restore the permit, but would hide lost
+   * wake-ups in the simulated code.
+   *
+   * <p>In a static initializer, the JVM pins a virtual thread to its carrier thread, so the thread
+   * continues without a pause.
    */
   @SuppressWarnings("ThreadPriorityCheck") // the yield hands this thread to ready()
   private void pause(long nanos) {
@@ -307,7 +346,7 @@ public final class Simulation {
   // The scheduler
 
   /**
-   * Runs until {@link #end} or a failure.
+   * Runs the simulation until {@link #end} is called or a failure occurs.
    *
    * @throws AssertionError if a thread has failed, or if no thread can ever run again
    */
@@ -315,7 +354,7 @@ public final class Simulation {
     runUntil(() -> ended);
   }
 
-  /** Like {@link #run}, until no thread is left. */
+  /** Runs the simulation like {@link #run}, but until all threads have ended. */
   void runUntilThreadsEnd() {
     runUntil(() -> begunThreads == 0 && ready.isEmpty());
   }
@@ -371,7 +410,13 @@ public final class Simulation {
     hash ^= hash >>> 32;
   }
 
-  /** Adds something that has happened to the hash, and to the journal if one is written. */
+  /**
+   * Records an occurrence, such as a kill or a cut link. Adds it to the {@link #hash()}, to the
+   * {@link #totals()}, and to the {@link #journal()} if that is enabled.
+   *
+   * @param what the kind of occurrence
+   * @param value a detail, such as the number of the affected machine
+   */
   public void trace(String what, long value) {
     mix(what.hashCode() + value);
     totals.merge(what, 1L, Long::sum);
@@ -380,7 +425,7 @@ public final class Simulation {
     }
   }
 
-  /** Adds a message of a simulated class to the journal if one is written. */
+  /** Adds a log message of a simulated class to the {@link #journal()}, if that is enabled. */
   void log(Supplier<String> message) {
     if (journal != null) {
       int machine = running == null ? -1 : running.machine;
@@ -398,12 +443,15 @@ public final class Simulation {
     return eventNumber++;
   }
 
-  /** How often each kind of thing has happened. */
+  /** Returns how often each kind of occurrence was passed to {@link #trace}. */
   public Map<String, Long> totals() {
     return totals;
   }
 
-  /** What has happened, if the system property {@code simulation.journal} is true. */
+  /**
+   * Returns the text record of this run, with a line for each call of {@link #trace} and for each
+   * log message. The text is empty unless the system property {@code simulation.journal} is true.
+   */
   public String journal() {
     return journal == null ? "" : journal.toString();
   }

@@ -24,9 +24,10 @@ import java.util.Map;
 import java.util.function.LongFunction;
 
 /**
- * Loads classes so that they run in a {@link Simulation}. This class loader replaces what they use
- * of the JDK for threads, locks, time, random numbers, sockets and syncs, and changes nothing else.
- * It refuses a class that calls a method for which there is no replacement.
+ * Loads classes so that they run in a {@link Simulation}. This class loader redirects their uses of
+ * the JDK's threads, locks, clocks, random numbers, sockets and fsyncs to the simulation, and
+ * changes nothing else. It refuses to load a class that calls a JDK method that would need a
+ * replacement but has none.
  */
 public final class SimulationLoader extends ReplacingLoader {
   private static final ClassDesc JDK = ClassDesc.of(SimulatedJdk.class.getName());
@@ -52,7 +53,13 @@ public final class SimulationLoader extends ReplacingLoader {
     this.switchesAtAccesses = switchesAtAccesses;
   }
 
-  /** Runs the world of this class and seed in the simulation. An error names the seed. */
+  /**
+   * Runs one simulation with the given seed, and returns the finished simulation. If the run fails,
+   * the error message contains the seed.
+   *
+   * @param world the class that sets up and runs the simulation. It must have a public constructor
+   *     without parameters, and implement {@code LongFunction<Simulation>}
+   */
   @SuppressWarnings("unchecked")
   public Simulation run(Class<?> world, long seed) {
     try {
@@ -131,7 +138,8 @@ public final class SimulationLoader extends ReplacingLoader {
       Replacements.requireAllowedToCreate(owner, type);
       code.invokespecial(Replacements.ofCreated(owner), name, type);
     } else if (Replacements.isThreadBuilder(owner)) {
-      // A builder that a method has got as an argument still has the type of the JDK.
+      // Casts the receiver, which is below the argument on the stack, to SimulatedThreadBuilder. A
+      // builder that was passed in as a method parameter is still declared as Thread.Builder.
       if (type.parameterCount() == 1) {
         code.swap().checkcast(Replacements.THREAD_BUILDER).swap();
       }

@@ -12,14 +12,20 @@ import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.AccessFlag;
 
-/** Replaces a synchronized method by one that uses the monitors of the simulation. */
+/**
+ * Rewrites the bytecode of a synchronized method so that it uses the simulation's {@link Monitors}
+ * instead of the JVM's monitor.
+ */
 final class SynchronizedMethods {
   private static final ClassDesc JDK = ClassDesc.of(SimulatedJdk.class.getName());
   private static final MethodTypeDesc MONITOR = MethodTypeDesc.of(CD_void, CD_Object);
 
   private SynchronizedMethods() {}
 
-  /** Moves the body to a private method, and adds a method that calls it with the monitor held. */
+  /**
+   * Moves the body of the method to a new private method. Adds a method with the original name that
+   * enters the simulated monitor, calls the private method, and exits the monitor.
+   */
   static void replace(ClassBuilder builder, ClassDesc self, MethodModel method) {
     if (method.flags().has(AccessFlag.STATIC)) {
       throw new UnsupportedOperationException("a static synchronized method in " + self);

@@ -17,16 +17,23 @@ import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 
 /**
- * Records each skipped test for {@link SkipSummary}. The reports of Surefire do not suffice: they
- * omit a class whose assumption fails before its first test. JUnit finds this class as a service.
+ * Records each skipped test for {@link SkipSummary}. Surefire's reports are not enough, because
+ * they omit a test class if an assumption fails before its first test. JUnit loads this class
+ * through {@code ServiceLoader}.
  */
 public final class SkipRecorder implements TestExecutionListener {
-  /** AssertJ puts the description of an assumption in brackets, before the values. */
+  /**
+   * Extracts the description from the message of a failed AssertJ assumption. AssertJ puts the
+   * description in square brackets, before the compared values.
+   */
   private static final Pattern DESCRIPTION = Pattern.compile("not met due to: \\[(.+?)]");
 
   private final Path file;
 
-  /** Maven runs tests in the directory of their module. */
+  /**
+   * Creates a recorder for the module in the working directory. Maven runs tests in the directory
+   * of their module.
+   */
   public SkipRecorder() {
     this(Path.of(""));
   }

@@ -12,12 +12,20 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The last step of {@code mvn verify}: says which tests and checks did not run, and why. */
+/**
+ * Prints which tests and checks did not run, and why. This is the last step of {@code mvn verify}.
+ */
 final class SkipSummary {
-  /** In each module, a line for each skipped test: time, name and reason, separated by tabs. */
+  /**
+   * The file, relative to each module, in which {@link SkipRecorder} lists the skipped tests. Each
+   * line has the time, the name of the test and the reason, separated by tabs.
+   */
   static final String FILE = "target/skipped-tests.tsv";
 
-  /** The depth of such a file below the repository, in a module like services/lib/node. */
+  /**
+   * The maximum depth of the search for {@link #FILE} below the root of the repository. It reaches
+   * the file in a module such as {@code services/lib/node}.
+   */
   private static final int DEPTH = 5;
 
   private SkipSummary() {}
@@ -25,8 +33,9 @@ final class SkipSummary {
   /**
    * Prints the summary.
    *
-   * @param arguments the repository, the start of the build, whether the start-up caches were left
-   *     out, and a text that contains the excluded tags
+   * @param arguments the root directory of the repository, the time at which the build started,
+   *     whether the build skipped creating the JVM's start-up (AOT) caches, and a text that
+   *     contains the excluded JUnit tags
    */
   public static void main(String[] arguments) throws IOException {
     describe(Path.of(arguments[0]), Instant.parse(arguments[1]), arguments[3])
@@ -38,7 +47,10 @@ final class SkipSummary {
     }
   }
 
-  /** Ignores what was skipped before the start of the build. */
+  /**
+   * Returns the lines of the summary. Ignores tests that were skipped before {@code start}, because
+   * those records come from earlier builds.
+   */
   static List<String> describe(Path home, Instant start, String excludedTags) throws IOException {
     Map<String, Set<String>> testsByReason = new TreeMap<>();
     try (Stream<Path> files = Files.find(home, DEPTH, (file, _) -> file.endsWith(FILE))) {

@@ -5,14 +5,23 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import org.junit.jupiter.api.Tag;
 
-/** Each long test has one of these annotations. {@code .ci/run long NAME} runs one suite. */
+/**
+ * The annotations that assign long-running tests to suites. Each long test has one of them. {@code
+ * .ci/run long NAME} runs one suite.
+ */
 public final class LongSuite {
-  /** The system property that multiplies the repetitions of faults and starts. */
+  /**
+   * The name of the system property that multiplies how often tests repeat steps such as injecting
+   * a fault or starting a store.
+   */
   public static final String REPETITIONS = "repetitions";
 
   private LongSuite() {}
 
-  /** Returns how often a test repeats a step that it usually makes this many times. */
+  /**
+   * Returns how often a test must repeat a step: {@code usual} times the factor in the system
+   * property {@link #REPETITIONS}, which is 1 by default.
+   */
   public static int repetitions(int usual) {
     String factor = System.getProperty(REPETITIONS, "1");
     if (!factor.matches("[1-9][0-9]{0,3}")) {
@@ -22,63 +31,84 @@ public final class LongSuite {
     return usual * Integer.parseInt(factor);
   }
 
-  /** Searches, simulations, and the faults that are planted for them. */
+  /**
+   * The suite of state-space searches and simulations. It includes the tests that insert deliberate
+   * bugs to show that these methods find them.
+   */
   @Tag("long")
   @Tag("models")
   @Inherited
   @Retention(RetentionPolicy.RUNTIME)
   public @interface Models {}
 
-  /** Kills, damaged files and wrong clocks in a running store. */
+  /** The suite that tests a running store with killed processes, damaged files and wrong clocks. */
   @Tag("long")
   @Tag("faults")
   @Inherited
   @Retention(RetentionPolicy.RUNTIME)
   public @interface Faults {}
 
-  /** Losses of one or two of three hosts. */
+  /** The suite that tests a store on three hosts when one or two hosts are lost. */
   @Tag("long")
   @Tag("hosts")
   @Inherited
   @Retention(RetentionPolicy.RUNTIME)
   public @interface Hosts {}
 
-  /** New groups, and changes of the members, also in a store that was just upgraded. */
+  /**
+   * The suite that tests the creation of Raft groups and changes of their membership, also in a
+   * store that was just upgraded.
+   */
   @Tag("long")
   @Tag("members")
   @Inherited
   @Retention(RetentionPolicy.RUNTIME)
   public @interface Members {}
 
-  /** Rolling upgrades from older releases, and their stored data. */
+  /**
+   * The suite that tests rolling upgrades from older releases, and reading the data that those
+   * releases have stored.
+   */
   @Tag("long")
   @Tag("upgrades")
   @Inherited
   @Retention(RetentionPolicy.RUNTIME)
   public @interface Upgrades {}
 
-  /** Lost servers, and what the continuous backup outlasts. */
+  /**
+   * The suite that tests backups: recovery from the loss of a server, and the failures that the
+   * continuous backup must survive.
+   */
   @Tag("long")
   @Tag("backups")
   @Inherited
   @Retention(RetentionPolicy.RUNTIME)
   public @interface Backups {}
 
-  /** Heals, recoveries, restores and archives. */
+  /**
+   * The suite that tests the repair of replicas ({@code toyctl heal}), other recoveries, restores
+   * from backups, and archives of old orders.
+   */
   @Tag("long")
   @Tag("rescues")
   @Inherited
   @Retention(RetentionPolicy.RUNTIME)
   public @interface Rescues {}
 
-  /** The pages, and the proxy, streams and rules that they rely on. */
+  /**
+   * The suite that tests the web pages, and the reverse proxy, event streams and rules on which the
+   * pages rely.
+   */
   @Tag("long")
   @Tag("browsers")
   @Inherited
   @Retention(RetentionPolicy.RUNTIME)
   public @interface Browsers {}
 
-  /** The manual's commands, the launcher and the packages. */
+  /**
+   * The suite that tests the commands in the manual, the launcher script and the packages in which
+   * the store is distributed.
+   */
   @Tag("long")
   @Tag("manual")
   @Inherited
