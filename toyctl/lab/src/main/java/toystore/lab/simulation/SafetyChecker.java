@@ -46,9 +46,9 @@ final class SafetyChecker {
   /**
    * Checks Election Safety and Leader Completeness for a newly elected leader.
    *
-   * <p>The leader must have only the entries that were committed in earlier terms. If its votes
-   * arrive late, a member can win an old term after the leader of a later term has already
-   * committed entries. The member need not have those entries.
+   * <p>The leader must have every entry that was committed in an earlier term. It may lack entries
+   * that were committed in a later term. This can happen if its votes arrive late, so that it wins
+   * an old term after a newer leader has already committed entries.
    */
   void checkNewLeader(SimulatedMember leader) {
     long term = leader.raft().term();
