@@ -26,7 +26,7 @@ function blocksOf(document: string): string[] {
 /** The examples in the manual of the last release, or none without the project's history. */
 function releasedBlocks(): string[] {
   const changelog = readFileSync(`${HOME}docs/changelog.md`, 'utf8');
-  const commit = /^\| [\d.]+ \| ([\da-f]{8}) \|/m.exec(changelog)?.[1];
+  const commit = /^\| [\d.]+ \| ([\da-f]{8,}) \|/m.exec(changelog)?.[1];
   assert.ok(commit);
   const page = spawnSync('git', ['show', `${commit}:docs/reference/typescript.md`], {
     cwd: HOME,

@@ -29,9 +29,9 @@ final class AccountedOrders {
    * the orders with the highest numbers are forgotten. {@link OrderComparison#closeGaps} later
    * fetches them from the order leader and compares them with the stock.
    */
-  static final int MAX_BEYOND = 100_000;
+  static final int MAX_AFTER_GAP = 100_000;
 
-  private final NavigableSet<Long> beyond = new TreeSet<>();
+  private final NavigableSet<Long> afterGap = new TreeSet<>();
   private long below;
 
   /**
@@ -49,7 +49,7 @@ final class AccountedOrders {
   synchronized CompletableFuture<Void> begin(long accountedBelow) {
     compared.completeExceptionally(new IllegalStateException("another comparison began"));
     compared = new CompletableFuture<>();
-    beyond.clear();
+    afterGap.clear();
     below = accountedBelow;
     return compared;
   }
@@ -62,14 +62,14 @@ final class AccountedOrders {
   /** Notes that the stock accounts for all orders with numbers below this one. */
   synchronized void accountedBelow(long number) {
     below = Math.max(below, number);
-    beyond.headSet(below).clear();
+    afterGap.headSet(below).clear();
     advance();
   }
 
   /** Forgets all orders from this number on, because the order log does not contain them. */
   synchronized void forgetFrom(long number) {
     below = number;
-    beyond.clear();
+    afterGap.clear();
   }
 
   /**
@@ -82,18 +82,18 @@ final class AccountedOrders {
   synchronized void settled(List<Hold.Settled> holds, Set<UUID> unknown) {
     for (Hold.Settled hold : holds) {
       if (hold.orderNumber() >= below && !unknown.contains(hold.holdId())) {
-        beyond.add(hold.orderNumber());
+        afterGap.add(hold.orderNumber());
       }
     }
     advance();
-    while (beyond.size() > MAX_BEYOND) {
-      beyond.pollLast();
+    while (afterGap.size() > MAX_AFTER_GAP) {
+      afterGap.pollLast();
     }
   }
 
   private void advance() {
-    while (!beyond.isEmpty() && beyond.first() == below) {
-      beyond.pollFirst();
+    while (!afterGap.isEmpty() && afterGap.first() == below) {
+      afterGap.pollFirst();
       below++;
     }
   }
@@ -101,7 +101,7 @@ final class AccountedOrders {
   /** Returns the given sales, except those that the stock is known to account for. */
   synchronized List<OrdersSince.Sale> missing(Collection<OrdersSince.Sale> sales) {
     return sales.stream()
-        .filter(sale -> sale.number() >= below && !beyond.contains(sale.number()))
+        .filter(sale -> sale.number() >= below && !afterGap.contains(sale.number()))
         .toList();
   }
 

@@ -38,7 +38,7 @@ final class AdditionChecks {
    *
    * @throws ApiException with status 409 if a check fails
    */
-  <T> T before(List<ProductChanges.Change> changes, Callable<T> commit) throws Exception {
+  <T> T checkAndCommit(List<ProductChanges.Change> changes, Callable<T> commit) throws Exception {
     if (changes.stream().noneMatch(AdditionChecks::adds)) {
       return commit.call();
     }

@@ -64,7 +64,7 @@ final class CatalogCommits {
    * @param announced the names of the products that the command will probably change
    */
   CatalogCommand.Result commit(CatalogCommand command, Set<String> announced) throws Exception {
-    return confirmed.by(() -> commitAndPublish(command, announced));
+    return confirmed.confirmBy(() -> commitAndPublish(command, announced));
   }
 
   private CatalogCommand.Result commitAndPublish(CatalogCommand command, Set<String> announced)
@@ -104,7 +104,7 @@ final class CatalogCommits {
    */
   CatalogCommand.@Nullable Result refuse(Supplier<CatalogCommand.@Nullable Result> refusals)
       throws Exception {
-    return confirmed.by(() -> {
+    return confirmed.confirmBy(() -> {
       CompletableFuture<Void> leadership = openLeadership();
       proposer.confirmLeadership();
       CatalogCommand.Result result = refusals.get();
@@ -131,7 +131,7 @@ final class CatalogCommits {
 
   /**
    * Publishes the changes of commands that had an unknown outcome but were applied. Only {@link
-   * JournalFollower#publishMissed} may call this method, and it holds a lock during the call.
+   * JournalMoveApplier#publishMissed} may call this method, and it holds a lock during the call.
    * Without that lock, a second caller could return while the first caller is still publishing.
    */
   void publishLate() throws Exception {

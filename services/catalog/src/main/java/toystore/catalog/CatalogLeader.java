@@ -63,7 +63,7 @@ record CatalogLeader(
     replica.onLeadership(comparison);
     replica.onLeadership(
         new TransferPreparation(
-            opening, sessions, replica.state(), proposer, TransferPreparation.GIVEN_UP));
+            opening, sessions, replica.state(), proposer, TransferPreparation.ABANDONED_AFTER));
     node.onStop(
         "maintenance",
         new CatalogMaintenance(

@@ -39,7 +39,7 @@ final class CatalogOpening implements LeadershipListener {
    * The number of products without a sale setup that one Raft log entry of the first import
    * contains. With the longest names, the entry still fits in one message between replicas.
    */
-  private static final int PART = 2_000;
+  private static final int PART_SIZE = 2_000;
 
   private final CatalogState state;
   private final CatalogProposer proposer;
@@ -257,7 +257,7 @@ final class CatalogOpening implements LeadershipListener {
             .skip(DefaultRefills.toys(products.stream().map(ProductCsv.Item::name).toList()))
             .anyMatch(item -> item.restock() == RestockPolicy.AUTO);
     while (end > 0 && isCurrent(leadership)) {
-      int position = partBefore(products, end);
+      int position = startOfPart(products, end);
       long wallMs = System.currentTimeMillis();
       List<CatalogCommand.Line> lines =
           products.subList(position, end).stream()
@@ -287,13 +287,13 @@ final class CatalogOpening implements LeadershipListener {
 
   /**
    * Returns the start index of the part of the import that ends at {@code end}, exclusive. A part
-   * has room for about {@link #PART} products without a sale setup. A sale setup takes the room of
-   * one more product, and so does each pool that the product uses. A description takes room
+   * has room for about {@link #PART_SIZE} products without a sale setup. A sale setup takes the
+   * room of one more product, and so does each pool that the product uses. A description takes room
    * according to its length.
    */
-  static int partBefore(List<ProductCsv.Item> products, int end) {
+  static int startOfPart(List<ProductCsv.Item> products, int end) {
     int position = end;
-    for (int size = 0; position > 0 && size < PART; size++) {
+    for (int size = 0; position > 0 && size < PART_SIZE; size++) {
       SetupChange setup = products.get(--position).setup();
       size +=
           setup == null

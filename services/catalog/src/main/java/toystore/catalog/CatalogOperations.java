@@ -8,7 +8,7 @@ import toystore.node.cache.ChangePublisher;
 record CatalogOperations(
     CatalogProposer proposer,
     CatalogCommits commits,
-    JournalFollower journal,
+    JournalMoveApplier journal,
     HoldService holds,
     PoolChangeReader pools,
     DefaultRefills defaultRefills,
@@ -24,7 +24,7 @@ record CatalogOperations(
       SaleClock clock,
       MeterRegistry metrics) {
     var commits = new CatalogCommits(state, proposer, opening, publisher);
-    var journal = new JournalFollower(state, proposer, commits, accounted, clock);
+    var journal = new JournalMoveApplier(state, proposer, commits, accounted, clock);
     var holds = new HoldService(state, proposer, commits, journal, accounted, metrics);
     var refills = new DefaultRefills(state, proposer, opening, commits);
     return new CatalogOperations(

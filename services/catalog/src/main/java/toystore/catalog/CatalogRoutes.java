@@ -115,7 +115,7 @@ final class CatalogRoutes {
         .serve(CatalogCalls.HOLD_STATUS, hold -> committed().holds().status(hold.id()))
         .serve(CatalogCalls.STOCK, _ -> committed().report())
         .serve(CatalogCalls.EDITS, this::edits)
-        .serve(CatalogCalls.GLANCE_AT_EDITS, _ -> state.products().mark(process))
+        .serve(CatalogCalls.UNCONFIRMED_EDIT_MARK, _ -> state.products().mark(process))
         .serve(CatalogCalls.FENCE, _ -> new Stock.Fence(proposer.fence()))
         .serve(CatalogCalls.FENCED_STOCK, this::fencedStock)
         .serve(CatalogCalls.PRODUCT_CHANGES, this::productChanges)
@@ -146,7 +146,7 @@ final class CatalogRoutes {
   }
 
   private ProductReadRequest.Answers productReads(ProductReadRequest reads) throws Exception {
-    var _ = confirmed.by(this::confirmLeadership);
+    var _ = confirmed.confirmBy(this::confirmLeadership);
     List<ProductReadRequest.Answer> answers = reads.names().stream().map(views::read).toList();
     answers.forEach(answer -> logRead(answer.product()));
     return new ProductReadRequest.Answers(answers);

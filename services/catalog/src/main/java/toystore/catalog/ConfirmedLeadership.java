@@ -29,7 +29,7 @@ final class ConfirmedLeadership {
    * The action must succeed only if a majority of the replicas has accepted this catalog as leader
    * after the action began. A commit is such an action.
    */
-  <T extends @Nullable Object> T by(Callable<T> action) throws Exception {
+  <T extends @Nullable Object> T confirmBy(Callable<T> action) throws Exception {
     long begunNanos = ticker.read();
     T result = action.call();
     synchronized (this) {
@@ -52,7 +52,7 @@ final class ConfirmedLeadership {
     if (age != null && age.compareTo(maxAge(cache)) < 0) {
       return age;
     }
-    var _ = by(confirm);
+    var _ = confirmBy(confirm);
     return Duration.ZERO;
   }
 

@@ -88,8 +88,9 @@ final class DefaultRefills {
       CompletableFuture<Void> leadership = commits.openLeadership();
       List<ProductRow> rows = of(state);
       if (!rows.isEmpty()) {
-        List<Integer> places = rows.stream().map(ProductRow::place).toList();
-        var _ = commits.commit(new CatalogCommand.EndRefills(proposer.timeMs(), places), Set.of());
+        List<Integer> positions = rows.stream().map(ProductRow::listingPosition).toList();
+        var _ =
+            commits.commit(new CatalogCommand.EndRefills(proposer.timeMs(), positions), Set.of());
         for (List<String> names :
             rows.stream().map(ProductRow::name).gather(Gatherers.windowFixed(MAX_NAMED)).toList()) {
           LOG.log(
@@ -126,7 +127,7 @@ final class DefaultRefills {
     int toys = toys(all.stream().map(ProductRow::name).toList());
     return all.stream()
         .filter(row -> row.restock() != RestockPolicy.NEVER && !chosen.contains(row.name()))
-        .filter(row -> row.place() >= toys || added.contains(row.name()))
+        .filter(row -> row.listingPosition() >= toys || added.contains(row.name()))
         .toList();
   }
 }

@@ -32,7 +32,7 @@ final class HoldService {
   private final CatalogState state;
   private final CatalogProposer proposer;
   private final CatalogCommits commits;
-  private final JournalFollower journal;
+  private final JournalMoveApplier journal;
   private final AccountedOrders accounted;
   private final Map<Class<? extends Hold.Answer>, Counter> holdCounters;
   private volatile Runnable onUnknownHold = () -> {};
@@ -47,7 +47,7 @@ final class HoldService {
       CatalogState state,
       CatalogProposer proposer,
       CatalogCommits commits,
-      JournalFollower journal,
+      JournalMoveApplier journal,
       AccountedOrders accounted,
       MeterRegistry metrics) {
     this.state = state;

@@ -46,11 +46,11 @@ final class OrderComparison implements LeadershipListener {
    * leader always decides fewer purchases than this at the same time, because each front end sends
    * at most two batches at once.
    */
-  static final int ENOUGH = 10_000;
+  static final int MAX_CONCURRENT_PURCHASES = 10_000;
 
   private final CatalogProposer proposer;
   private final CatalogCommits commits;
-  private final JournalFollower journal;
+  private final JournalMoveApplier journal;
   private final CatalogOpening opening;
   private final CatalogState state;
   private final AccountedOrders accounted;
@@ -228,7 +228,7 @@ final class OrderComparison implements LeadershipListener {
         return;
       }
       lossRuledOut = true;
-      if (from == 0 && page.count() > ENOUGH && skipKnown(page.count())) {
+      if (from == 0 && page.count() > MAX_CONCURRENT_PURCHASES && skipKnown(page.count())) {
         continue;
       }
       List<OrdersSince.Sale> missing = state.holds().notEnded(accounted.missing(page.sales()));
@@ -254,17 +254,18 @@ final class OrderComparison implements LeadershipListener {
    * accounts, and it would take long to compare every order.
    *
    * <p>The file might be an older copy, which lacks the newest orders. So this method searches
-   * backwards for {@link #ENOUGH} consecutive orders whose holds the catalog has ended. The catalog
-   * ended these holds before the copy was made. The order leader always decides fewer than {@link
-   * #ENOUGH} purchases at the same time, so it reports orders nearly in the order of their numbers.
-   * Therefore the copy also accounts for all orders with smaller numbers.
+   * backwards for {@link #MAX_CONCURRENT_PURCHASES} consecutive orders whose holds the catalog has
+   * ended. The catalog ended these holds before the copy was made. The order leader always decides
+   * fewer than {@link #MAX_CONCURRENT_PURCHASES} purchases at the same time, so it reports orders
+   * nearly in the order of their numbers. Therefore the copy also accounts for all orders with
+   * smaller numbers.
    *
    * @return whether any orders were skipped
    */
   private boolean skipKnown(long count) throws IOException {
     long from = count;
     int known = 0;
-    while (known < ENOUGH && from > 0) {
+    while (known < MAX_CONCURRENT_PURCHASES && from > 0) {
       from = Math.max(0, from - OrdersSince.MAX_SALES);
       List<OrdersSince.Sale> sales = fetch(from).sales();
       known = state.holds().notEnded(sales).isEmpty() ? known + sales.size() : 0;

@@ -80,7 +80,7 @@ final class PoolRoutes {
   private PoolChanges.Page changes(PoolChanges.Since since) throws Exception {
     List<PoolChanges.Length> told = since.lengths();
     if (told != null) {
-      lengths.tell(told);
+      lengths.update(told);
     }
     opening.awaitOpen(timeout);
     return pools.poolChanges(since);

@@ -32,7 +32,7 @@ final class ProductEditor {
   private final CatalogState state;
   private final CatalogProposer proposer;
   private final CatalogCommits commits;
-  private final JournalFollower journal;
+  private final JournalMoveApplier journal;
   private final DefaultRefills defaultRefills;
   private final AccountedOrders accounted;
   private final SaleClock clock;
@@ -43,7 +43,7 @@ final class ProductEditor {
       CatalogState state,
       CatalogProposer proposer,
       CatalogCommits commits,
-      JournalFollower journal,
+      JournalMoveApplier journal,
       DefaultRefills defaultRefills,
       AccountedOrders accounted,
       SaleClock clock) {
@@ -74,13 +74,15 @@ final class ProductEditor {
     if (isSetup) {
       // Wait for the feature level at which every replica checks a sale setup for risks. A replica
       // of an older release would apply a change that this release refuses.
-      gate.await(this::judges, () -> "one runs an older version or does not answer");
+      gate.await(this::checksSetupRisks, () -> "one runs an older version or does not answer");
     }
     // With ownKey, the request is recorded under an id that is derived from the key and the user,
     // so that different users can use the same key. The state machine looks for a repeated request
     // under such an id only once the stock reflects at least one record of the journal.
     boolean ownKey =
-        identified && KeyIds.isShared(request.id()) && gate.opens(() -> state.followed() > 0);
+        identified
+            && KeyIds.isShared(request.id())
+            && gate.becomesReady(() -> state.followed() > 0);
     journal.publishMissed();
     Set<String> names =
         request.changes().stream().map(ProductChanges.Change::name).collect(Collectors.toSet());
@@ -114,11 +116,11 @@ final class ProductEditor {
                 : null,
             /* safeDefaults= */ true,
             request.mayOversell(),
-            judges());
-    return additions.before(edit.changes(), () -> commits.commit(edit, names));
+            checksSetupRisks());
+    return additions.checkAndCommit(edit.changes(), () -> commits.commit(edit, names));
   }
 
-  private boolean judges() {
+  private boolean checksSetupRisks() {
     return journal.level() >= FeatureLevel.SAFE_RESCUES;
   }
 
@@ -130,7 +132,7 @@ final class ProductEditor {
     SetupChange setup = requireNonNullElse(change.terms(), SetupChange.NONE);
     ProductRow row = state.products().get(change.name());
     return change.action() == ProductChanges.Action.ADD_POOL
-        || SetupField.givenIn(setup).keySet().stream().anyMatch(SetupField::isJudged)
+        || SetupField.givenIn(setup).keySet().stream().anyMatch(SetupField::needsRiskCheck)
         || Unlimited.is(change.quantity())
         || (row != null && row.shared() && (row.retired() || Unlimited.is(row.stocked())));
   }

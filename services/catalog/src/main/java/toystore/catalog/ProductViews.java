@@ -102,12 +102,12 @@ record ProductViews(AppliedProducts applied, ChangePublisher publisher) {
   List<Shown> page(
       @Nullable String after, int limit, RowFilter filter, Predicate<ProductRow> included) {
     List<Shown> page = new ArrayList<>();
-    int place = place(after);
+    int position = position(after);
     String pool = filter.pool();
     RowFilter.Rows candidates =
         pool == null ? applied::after : (from, most) -> applied.usersAfter(pool, from, most);
     while (page.size() < limit) {
-      List<ProductRow> rows = filter.page(candidates, place, limit - page.size());
+      List<ProductRow> rows = filter.page(candidates, position, limit - page.size());
       if (rows.isEmpty()) {
         break;
       }
@@ -118,7 +118,7 @@ record ProductViews(AppliedProducts applied, ChangePublisher publisher) {
           .map(this::shown)
           .filter(shown -> !shown.product().retired())
           .forEach(page::add);
-      place = rows.getLast().place();
+      position = rows.getLast().listingPosition();
     }
     return page;
   }
@@ -127,7 +127,7 @@ record ProductViews(AppliedProducts applied, ChangePublisher publisher) {
    * Returns the listing position of the product after which a page begins, or -1 for the first
    * page.
    */
-  private int place(@Nullable String name) {
+  private int position(@Nullable String name) {
     if (name == null) {
       return -1;
     }
@@ -135,7 +135,7 @@ record ProductViews(AppliedProducts applied, ChangePublisher publisher) {
     if (last == null || last.pool()) {
       throw ApiException.notFound("product not found", name, null);
     }
-    return last.place();
+    return last.listingPosition();
   }
 
   /**

@@ -29,7 +29,7 @@ final class Restocker {
   private final CatalogState state;
   private final CatalogProposer proposer;
   private final CatalogCommits commits;
-  private final JournalFollower journal;
+  private final JournalMoveApplier journal;
   private final DefaultRefills defaultRefills;
   private volatile NodeDetails.@Nullable Restock lastRestock;
 
@@ -37,7 +37,7 @@ final class Restocker {
       CatalogState state,
       CatalogProposer proposer,
       CatalogCommits commits,
-      JournalFollower journal,
+      JournalMoveApplier journal,
       DefaultRefills defaultRefills) {
     this.state = state;
     this.proposer = proposer;

@@ -52,7 +52,7 @@ final class StockMetrics {
           gauge(row.name(), "sold", ProductRow::sold);
           products++;
         }
-        last = row.place();
+        last = row.listingPosition();
       }
     } while (!rows.isEmpty());
     // The search for pools always starts at the beginning, because a retired pool that is added

@@ -26,7 +26,7 @@ final class TransferPreparation implements LeadershipListener {
    * The time after which a transfer is considered abandoned if the Raft engine has not called
    * {@link #readyForTransfer} again.
    */
-  static final Duration GIVEN_UP = Duration.ofSeconds(2);
+  static final Duration ABANDONED_AFTER = Duration.ofSeconds(2);
 
   private static final Duration POLL = Duration.ofMillis(50);
 
@@ -34,7 +34,7 @@ final class TransferPreparation implements LeadershipListener {
   private final CacheSessions sessions;
   private final CatalogState state;
   private final CatalogProposer proposer;
-  private final Duration givenUp;
+  private final Duration abandonedAfter;
 
   private long term;
 
@@ -52,12 +52,12 @@ final class TransferPreparation implements LeadershipListener {
       CacheSessions sessions,
       CatalogState state,
       CatalogProposer proposer,
-      Duration givenUp) {
+      Duration abandonedAfter) {
     this.opening = opening;
     this.sessions = sessions;
     this.state = state;
     this.proposer = proposer;
-    this.givenUp = givenUp;
+    this.abandonedAfter = abandonedAfter;
   }
 
   @Override
@@ -90,7 +90,7 @@ final class TransferPreparation implements LeadershipListener {
         var _ = proposer.apply(new CatalogCommand.Leases(proposer.timeMs(), leading));
         setReady(state.leasesEnded());
         LOG.log(Level.INFO, "all cache leases have ended, so that another catalog can lead");
-        while (opening.isCurrent(leadership) && !isGivenUp()) {
+        while (opening.isCurrent(leadership) && !isAbandoned()) {
           Thread.sleep(POLL);
         }
       }
@@ -107,8 +107,8 @@ final class TransferPreparation implements LeadershipListener {
     ready = ended;
   }
 
-  private synchronized boolean isGivenUp() {
-    if (System.nanoTime() - askedNanos <= givenUp.toNanos()) {
+  private synchronized boolean isAbandoned() {
+    if (System.nanoTime() - askedNanos <= abandonedAfter.toNanos()) {
       return false;
     }
     ready = false;

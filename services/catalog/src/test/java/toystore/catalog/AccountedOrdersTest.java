@@ -62,10 +62,10 @@ class AccountedOrdersTest {
   @DisplayName("The number of remembered orders after a gap in the order numbers is bounded")
   void remembersABoundedNumberOfOrders() {
     accounted.begin(0).complete(null);
-    for (long number = AccountedOrders.MAX_BEYOND + 5L; number > 0; number--) {
+    for (long number = AccountedOrders.MAX_AFTER_GAP + 5L; number > 0; number--) {
       settled(number);
     }
-    long last = AccountedOrders.MAX_BEYOND;
+    long last = AccountedOrders.MAX_AFTER_GAP;
     assertThat(accounted.missing(List.of(sale(1), sale(last), sale(last + 1), sale(last + 5))))
         .containsExactly(sale(last + 1), sale(last + 5));
     settled(0);

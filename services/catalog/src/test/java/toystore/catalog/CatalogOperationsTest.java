@@ -1155,11 +1155,11 @@ class CatalogOperationsTest {
   @DisplayName("A part of the first import has fewer products if they name pools")
   void partsCountPools() {
     assertThat(
-            CatalogOpening.partBefore(
+            CatalogOpening.startOfPart(
                 Collections.nCopies(5_000, new ProductCsv.Item("Tux", new Price(1), 1)), 5_000))
         .isEqualTo(3_000);
     assertThat(
-            CatalogOpening.partBefore(
+            CatalogOpening.startOfPart(
                 Collections.nCopies(5_000, item("Tux", false, IN_HALL)), 5_000))
         .isEqualTo(4_333);
   }

@@ -46,7 +46,7 @@ class ConfirmedLeadershipTest {
     assertThat(confirmations).isOne();
 
     now = 1_000;
-    var _ = confirmed.by(() -> now += 60);
+    var _ = confirmed.confirmBy(() -> now += 60);
     assertThat(deduction()).isEqualTo(60);
     assertThat(confirmations).isOne();
 
@@ -62,7 +62,7 @@ class ConfirmedLeadershipTest {
         () -> {
           throw new NotLeaderException("catalog-2");
         };
-    assertThatThrownBy(() -> confirmed.by(deposed)).isInstanceOf(NotLeaderException.class);
+    assertThatThrownBy(() -> confirmed.confirmBy(deposed)).isInstanceOf(NotLeaderException.class);
     assertThatThrownBy(() -> confirmed.leaseDeduction(LEASE, deposed))
         .isInstanceOf(NotLeaderException.class);
   }

@@ -57,7 +57,7 @@ class OrderComparisonTest {
   private static final int BATCH = 2_000;
 
   /** So many orders that the first comparison after an upgrade does not read all of them. */
-  private static final int MANY = 8 * OrderComparison.ENOUGH;
+  private static final int MANY = 8 * OrderComparison.MAX_CONCURRENT_PURCHASES;
 
   private static final class DirectLog implements ReplicatedLog {
     private final CatalogState state;

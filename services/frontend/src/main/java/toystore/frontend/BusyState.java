@@ -27,7 +27,7 @@ record BusyState(Entrance entrance, BooleanSupplier ready) {
     return isBusy() ? new NodeDetails.Busy(entrance.waiting()) : null;
   }
 
-  void show(MeterRegistry metrics) {
+  void registerMetrics(MeterRegistry metrics) {
     Meters.gauge(
         metrics,
         "toystore.busy",

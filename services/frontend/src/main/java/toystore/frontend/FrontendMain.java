@@ -24,7 +24,7 @@ import toystore.settings.StoreConfig;
  * nothing on disk.
  */
 public final class FrontendMain {
-  private static final int MIN_PLACES = 256;
+  private static final int MIN_CONCURRENT_SALES = 256;
 
   private FrontendMain() {}
 
@@ -48,7 +48,7 @@ public final class FrontendMain {
 
     FrontendRoutes table = new FrontendRoutes(node, leaders, readers, products);
     NodeRoutes routes = table.routes(purchases, status.purchases(), sales, pages);
-    routes.enterBy(entrance);
+    routes.limitSalesWith(entrance);
     tokens.guard(routes, node, leaders.caller());
     AddOns.find(RehearsalAddOn.class).start(node, leaders.caller(), status::isReady, routes);
     node.serving().serve(routes, status);
@@ -68,7 +68,7 @@ public final class FrontendMain {
   private static Entrance entrance(StoreConfig config) {
     return new Entrance(
         Set.of(ApiPaths.ORDERS, ApiPaths.CHECKOUTS),
-        Math.max(MIN_PLACES, config.batch().maxSize()),
+        Math.max(MIN_CONCURRENT_SALES, config.batch().maxSize()),
         config.http().requestDeadline().dividedBy(2),
         System::nanoTime);
   }

@@ -31,7 +31,7 @@ record FrontendStatus(
             "readiness",
             new PurchaseReadiness(leaders.catalog(), leaders.orders(), entrance::isBusy));
     BusyState busy = new BusyState(entrance, readiness::ready);
-    busy.show(node.metrics());
+    busy.registerMetrics(node.metrics());
     return new FrontendStatus(
         node, leaders.orders(), readiness, busy, new PurchaseMetrics(node.metrics()), cache);
   }

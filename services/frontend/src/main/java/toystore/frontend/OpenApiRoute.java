@@ -51,7 +51,7 @@ final class OpenApiRoute implements Handler {
 
   @Override
   public void handle(ServerRequest request, ServerResponse response) throws IOException {
-    boolean json = ListField.names(request.headers(), HeaderNames.ACCEPT, "application/json");
+    boolean json = ListField.lists(request.headers(), HeaderNames.ACCEPT, "application/json");
     Document found = document(PathPrefix.of(request));
     byte[] body = json ? found.json() : found.yaml();
     response.header(BY_ACCEPT).header(HeaderNames.ETAG, ContentTag.of(body));

@@ -25,12 +25,12 @@ class BusyStateTest {
     Entrance entrance = new Entrance(Set.of("/orders"), 1, Duration.ZERO, nanos::get);
     BusyState state = new BusyState(entrance, ready::get);
     SimpleMeterRegistry metrics = new SimpleMeterRegistry();
-    state.show(metrics);
+    state.registerMetrics(metrics);
     assertThat(state.describe()).isNull();
 
     NodeRoutes routes =
         new NodeRoutes()
-            .enterBy(entrance)
+            .limitSalesWith(entrance)
             .post(
                 "/orders",
                 (request, response) -> {

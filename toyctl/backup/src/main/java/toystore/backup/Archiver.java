@@ -90,7 +90,7 @@ public record Archiver(
     progress.accept("reading the archive back");
     Map<Long, String> steps = new LinkedHashMap<>();
     long _ =
-        prove(
+        verifyContinuity(
             archive,
             order -> {
               long next = order.number() + 1;
@@ -184,10 +184,10 @@ public record Archiver(
     if (!all.isEmpty()) {
       BackupFiles newest =
           new StoreHistory(client, timeout)
-              .own(all.stream().map(Moment::of).toList(), List.of(fence().leader()))
+              .own(all.stream().map(RestorePoint::of).toList(), List.of(fence().leader()))
               .getLast()
               .backup();
-      return new Result(newest.directory().toString(), prove(newest, _ -> {}), 0, null);
+      return new Result(newest.directory().toString(), verifyContinuity(newest, _ -> {}), 0, null);
     }
     long archived = client.archived(fence().leader(), timeout).count();
     if (archived > 0) {
@@ -208,7 +208,7 @@ public record Archiver(
    * Verifies that the archive and the store together contain every order, and returns the number of
    * orders that the store has dropped.
    */
-  private long prove(BackupFiles archive, Consumer<LoggedOrder> onOrder)
+  private long verifyContinuity(BackupFiles archive, Consumer<LoggedOrder> onOrder)
       throws IOException, InterruptedException {
     Node leader = fence().leader();
     ArchivedOrders archived = client.archived(leader, timeout);

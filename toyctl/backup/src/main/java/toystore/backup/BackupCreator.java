@@ -109,12 +109,12 @@ public final class BackupCreator {
   /**
    * Appends a fence and reads the stock after it. Repeats this until the stock differs from the
    * previous reading only by sales, which shows that nobody edited the catalog around the fence. If
-   * the edits never pause, it uses the last attempt; {@link MomentReader} explains why that is
-   * safe.
+   * the edits never pause, it uses the last attempt; {@link RestorePointReader} explains why that
+   * is safe.
    */
   private Cut cut(StockReader catalog) throws InterruptedException {
     List<Stock> before = List.of();
-    Deadline patience = Deadline.in(MomentReader.PATIENCE);
+    Deadline patience = Deadline.in(RestorePointReader.PATIENCE);
     for (int tries = 1; ; tries++) {
       OrderFence fence = OrderFence.append(config, client, timeout, Deadline.in(timeout));
       Stock.Report stock = catalog.read(Deadline.in(timeout));
@@ -122,7 +122,7 @@ public final class BackupCreator {
         throw ProductHistory.unanswered();
       }
       if (differOnlyBySales(before, stock.stock())
-          || (tries >= MomentReader.TRIES && patience.passed())) {
+          || (tries >= RestorePointReader.TRIES && patience.passed())) {
         return new Cut(fence, stock, System.currentTimeMillis());
       }
       before = stock.stock();
@@ -187,10 +187,11 @@ public final class BackupCreator {
       RowCopy.Copied records = writer.records(fence.records(), sameJournal);
       RowCopy.Copied orders = writer.orders(fence.orders(), sameOrders);
 
-      Map<String, Long> sold = new HashMap<>();
-      orders.units().forEach((name, units) -> sold.put(name, units.ordered()));
+      Map<String, Long> orderedUnits = new HashMap<>();
+      orders.units().forEach((name, units) -> orderedUnits.put(name, units.ordered()));
       List<Stock> products =
-          afterOrders(stock.stock(), sold, records.units(), stock.records() > fence.records());
+          afterOrders(
+              stock.stock(), orderedUnits, records.units(), stock.records() > fence.records());
       var head =
           new OrderHead(
               fence.index(), fence.orders(), orders.hash(), fence.records(), records.hash());
@@ -198,7 +199,8 @@ public final class BackupCreator {
       BackupMarks.noteUnconfirmed(target, confirmed ? committedIndex : 0);
       BackupWriter.writeManifest(
           target,
-          new Moment.State(cut.timeMs(), head, changes.count(), edits.lastOf(changes.count())),
+          new RestorePoint.State(
+              cut.timeMs(), head, changes.count(), edits.lastOf(changes.count())),
           orders.files(),
           records.files(),
           new BackupWriter.Rest(
@@ -244,24 +246,26 @@ public final class BackupCreator {
    * Returns the stock as it is after exactly the orders and journal records of the backup. The
    * ordered units of a product come from the orders, and those of a pool come from the journal.
    *
-   * @param sold the ordered quantity of each product in these orders
+   * @param orderedUnits the ordered quantity of each product in these orders
    * @param ahead whether {@code stock} also reflects journal records after the backup. Units that
    *     are sold in the backup may then have been returned and written off since. The result shows
    *     these units as a shortfall, instead of failing
    */
   static List<Stock> afterOrders(
       List<Stock> stock,
-      Map<String, Long> sold,
+      Map<String, Long> orderedUnits,
       Map<String, JournalChain.Units> journal,
       boolean ahead) {
-    Set<String> unknown = new TreeSet<>(sold.keySet());
+    Set<String> unknown = new TreeSet<>(orderedUnits.keySet());
     unknown.addAll(journal.keySet());
     List<Stock> after = new ArrayList<>();
     for (Stock product : stock) {
       unknown.remove(product.name());
       JournalChain.Units units = journal.getOrDefault(product.name(), JournalChain.Units.NONE);
       long ordered =
-          product.saleSetup().pool() ? units.ordered() : sold.getOrDefault(product.name(), 0L);
+          product.saleSetup().pool()
+              ? units.ordered()
+              : orderedUnits.getOrDefault(product.name(), 0L);
       long quantity = ordered - units.returned();
       long taken = quantity + units.reserved();
       long known = product.stocked() - requireNonNullElse(product.shortfall(), 0L);

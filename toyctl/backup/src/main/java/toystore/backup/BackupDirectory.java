@@ -24,11 +24,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import toystore.backup.place.BackupTarget;
-import toystore.backup.place.BucketAccess;
-import toystore.backup.place.BucketTarget;
-import toystore.backup.place.FolderTarget;
-import toystore.backup.place.RefusedLogins;
+import toystore.backup.targets.BackupTarget;
+import toystore.backup.targets.BucketAccess;
+import toystore.backup.targets.BucketTarget;
+import toystore.backup.targets.FolderTarget;
+import toystore.backup.targets.RefusedLogins;
 import toystore.db.log.files.DurableFiles;
 import toystore.internal.stored.backup.BackupFiles;
 import toystore.internal.stored.backup.BackupManifest;
@@ -86,9 +86,9 @@ public final class BackupDirectory implements Closeable {
    * not remember which logins a proxy has refused.
    */
   public static BackupDirectory at(
-      String place, @Nullable Path credentials, Path temporary, Consumer<String> warnings)
+      String targetAddress, @Nullable Path credentials, Path temporary, Consumer<String> warnings)
       throws IOException {
-    return at(place, credentials, new RefusedLogins(), temporary, warnings);
+    return at(targetAddress, credentials, new RefusedLogins(), temporary, warnings);
   }
 
   /**
@@ -100,17 +100,19 @@ public final class BackupDirectory implements Closeable {
    *     downloads from a bucket, and backups that were joined with their increments
    */
   public static BackupDirectory at(
-      String place,
+      String targetAddress,
       @Nullable Path credentials,
       RefusedLogins refused,
       Path temporary,
       Consumer<String> warnings)
       throws IOException {
-    if (!BackupTarget.isBucket(place)) {
-      FolderTarget folder = new FolderTarget(LocalPath.of("the place of the backups", place));
-      String doubt = LocalPath.doubt(place);
+    if (!BackupTarget.isBucket(targetAddress)) {
+      FolderTarget folder =
+          new FolderTarget(LocalPath.of("the place of the backups", targetAddress));
+      String doubt = LocalPath.doubt(targetAddress);
       if (doubt != null) {
-        warnings.accept(place + " " + doubt + ", but is " + folder.address() + " on this host");
+        warnings.accept(
+            targetAddress + " " + doubt + ", but is " + folder.address() + " on this host");
       }
       return new BackupDirectory(folder, temporary, null, warnings);
     }
@@ -119,7 +121,7 @@ public final class BackupDirectory implements Closeable {
     try {
       return new BackupDirectory(
           new BucketTarget(
-              place, access, Files.createDirectory(scratch.resolve("bucket")), warnings),
+              targetAddress, access, Files.createDirectory(scratch.resolve("bucket")), warnings),
           temporary,
           scratch,
           warnings);
@@ -283,10 +285,10 @@ public final class BackupDirectory implements Closeable {
 
   /**
    * Returns the files of the restore point with this name, or of the newest restore point if the
-   * name is null; see {@link MomentChoice}.
+   * name is null; see {@link RestorePointChoice}.
    */
   public BackupFiles find(@Nullable String name) throws InterruptedException {
-    return new MomentChoice(this).choose(name, null, all -> all).files();
+    return new RestorePointChoice(this).choose(name, null, all -> all).files();
   }
 
   String hint(String command) {
@@ -363,7 +365,7 @@ public final class BackupDirectory implements Closeable {
       Map<String, Path> reused;
       try {
         reused = writer.write(incomplete);
-        keepFromOthers(incomplete);
+        restrictPermissions(incomplete);
         DurableFiles.syncAll(incomplete);
         DurableFiles.rename(incomplete, complete);
       } catch (IOException e) {
@@ -387,7 +389,7 @@ public final class BackupDirectory implements Closeable {
    * the backup's directory. The permissions of the directory alone would not protect a file that
    * somebody copies out of it.
    */
-  private void keepFromOthers(Path backup) throws IOException {
+  private void restrictPermissions(Path backup) throws IOException {
     try (Stream<Path> files = Files.list(backup)) {
       for (Path file : files.toList()) {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));

@@ -72,8 +72,9 @@ public final class BackupHistory {
    *
    * @throws IOException if {@code backup} is damaged
    */
-  static List<Moment> notContainedIn(BackupFiles backup, List<Moment> others) throws IOException {
-    List<OrderHead> heads = others.stream().map(Moment::head).toList();
+  static List<RestorePoint> notContainedIn(BackupFiles backup, List<RestorePoint> others)
+      throws IOException {
+    List<OrderHead> heads = others.stream().map(RestorePoint::head).toList();
     Set<String> orders = orderHashes(backup, heads);
     Set<String> records = recordHashes(backup, heads);
     return others.stream()
@@ -89,7 +90,7 @@ public final class BackupHistory {
    * changes of products. These changes have no running hash, so their number is compared only if
    * the orders and records are equal.
    */
-  private static boolean hasOnlyMoreChanges(Moment one, BackupManifest other) {
+  private static boolean hasOnlyMoreChanges(RestorePoint one, BackupManifest other) {
     return one.head().hasSameRows(other.head()) && one.state().changes() > other.changes().count();
   }
 
@@ -171,18 +172,18 @@ public final class BackupHistory {
   /**
    * Describes a restore point for a message: its name, the name and id of its store, and its time.
    */
-  public static String describe(Moment moment) {
-    String id = storeId(moment.backup());
-    return moment.name()
+  public static String describe(RestorePoint restorePoint) {
+    String id = storeId(restorePoint.backup());
+    return restorePoint.name()
         + " (store "
-        + moment.backup().manifest().store()
+        + restorePoint.backup().manifest().store()
         + (id == null ? "" : " " + id)
         + ", "
-        + moment.time()
+        + restorePoint.time()
         + ")";
   }
 
   public static String describe(BackupFiles backup) {
-    return describe(Moment.of(backup));
+    return describe(RestorePoint.of(backup));
   }
 }

@@ -49,18 +49,19 @@ public final class BackupMarks {
    * Marks a restore point as confirmed only up to this index of the Raft log. Call it before the
    * restore point's increment is added to the backup.
    */
-  static void noteUnconfirmed(BackupDirectory directory, Moment moment, long index)
+  static void noteUnconfirmed(BackupDirectory directory, RestorePoint restorePoint, long index)
       throws IOException, InterruptedException {
-    add(directory, moment.backup(), prefix(moment) + index);
+    add(directory, restorePoint.backup(), prefix(restorePoint) + index);
   }
 
   /**
    * Returns the index of the Raft log up to which the restore point is confirmed, or {@link
    * Long#MAX_VALUE} if it has no "unconfirmed" mark.
    */
-  static long confirmedIndex(BackupDirectory directory, Moment moment) throws IOException {
-    String prefix = prefix(moment);
-    return directory.target().list(moment.backup().directory()).stream()
+  static long confirmedIndex(BackupDirectory directory, RestorePoint restorePoint)
+      throws IOException {
+    String prefix = prefix(restorePoint);
+    return directory.target().list(restorePoint.backup().directory()).stream()
         .filter(name -> name.matches(prefix + "[0-9]{1,18}"))
         .mapToLong(name -> Long.parseLong(name.substring(prefix.length())))
         .min()
@@ -72,8 +73,8 @@ public final class BackupMarks {
    * the time of the increment instead of its number, because the next increment reuses the number
    * if writing this one fails.
    */
-  private static String prefix(Moment moment) {
-    return UNCONFIRMED + (moment.piece() == 0 ? 0 : moment.state().timeMs()) + "-";
+  private static String prefix(RestorePoint restorePoint) {
+    return UNCONFIRMED + (restorePoint.increment() == 0 ? 0 : restorePoint.state().timeMs()) + "-";
   }
 
   /**

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import toystore.backup.place.BackupTarget;
+import toystore.backup.targets.BackupTarget;
 import toystore.db.log.files.BoundedInput;
 import toystore.db.log.files.DurableFiles;
 import toystore.internal.codec.Json;
@@ -67,18 +67,18 @@ public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
    * the work fails, records the reason.
    */
   public <T> T attempt(Work<T> work) throws IOException, InterruptedException {
-    await(Job.read(file).failure());
+    noteAttempt(Job.read(file).failure());
     try {
       return work.run();
     } catch (IOException | RuntimeException e) {
       if (!Thread.currentThread().isInterrupted()) {
-        await(FailureText.reasonWithPath(e));
+        noteAttempt(FailureText.reasonWithPath(e));
       }
       throw e;
     }
   }
 
-  private void await(@Nullable String failure) {
+  private void noteAttempt(@Nullable String failure) {
     Job job = Job.read(file);
     write(new Job(job.backup(), job.goodMs(), awaitedMs(job), failure, job.otherDisks()));
   }
@@ -115,7 +115,7 @@ public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
   public @Nullable String lastIn(String directory) {
     Job job = Job.read(file);
     String last = job.backup();
-    return last != null && directory.equals(job.place())
+    return last != null && directory.equals(job.target())
         ? last.substring(last.lastIndexOf('/') + 1)
         : null;
   }
@@ -184,11 +184,11 @@ public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
    * Returns this host's note about the continuous backup to this target. If there is no such note,
    * returns an initial note, which says that nothing is copied yet.
    */
-  public CopyNote copy(String place) {
+  public CopyNote copy(String targetAddress) {
     return BackupState.read(data).followers().stream()
-        .filter(note -> note.place().equals(place))
+        .filter(note -> note.place().equals(targetAddress))
         .findFirst()
-        .orElse(new CopyNote(place, 1_000, null, 0, null));
+        .orElse(new CopyNote(targetAddress, 1_000, null, 0, null));
   }
 
   /**
@@ -238,8 +238,8 @@ public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
     write(data.resolve(RESTORED), restored, true);
   }
 
-  public void noteListed(List<Moment> ends, DroppedSales sales) {
-    write(data.resolve(LISTED), ends.stream().map(Moment::head).toList(), true);
+  public void noteListed(List<RestorePoint> ends, DroppedSales sales) {
+    write(data.resolve(LISTED), ends.stream().map(RestorePoint::head).toList(), true);
     noteKnown(sales);
   }
 

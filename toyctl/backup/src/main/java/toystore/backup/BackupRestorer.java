@@ -149,7 +149,7 @@ public final class BackupRestorer {
    * Returns a filter that keeps the restore points whose orders and journal records the running
    * store has. If no restore point matches, the filter keeps all of them.
    */
-  public MomentChoice.Candidates ownBackups(NodeClient client, Duration timeout) {
+  public RestorePointChoice.Candidates ownBackups(NodeClient client, Duration timeout) {
     return all -> new StoreHistory(client, timeout).own(all, config.nodes(Role.ORDER));
   }
 

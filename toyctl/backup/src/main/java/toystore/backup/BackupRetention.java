@@ -87,12 +87,12 @@ public record BackupRetention(
 
   private boolean deleteBefore(
       BackupFiles newest, List<BackupFiles> others, BackupIntegrity integrity) throws IOException {
-    List<Moment> ends = new ArrayList<>();
+    List<RestorePoint> ends = new ArrayList<>();
     for (BackupFiles other : others) {
-      ends.add(new Pieces(directory, other).newest());
+      ends.add(new Increments(directory, other).newest());
     }
     ends.removeAll(BackupHistory.notContainedIn(newest, ends));
-    List<BackupFiles> older = ends.stream().map(Moment::backup).toList();
+    List<BackupFiles> older = ends.stream().map(RestorePoint::backup).toList();
     List<BackupFiles> doomed = new ArrayList<>(older.subList(0, expired(ends)));
     int intact = 1;
     for (BackupFiles backup : older.reversed()) {
@@ -118,13 +118,13 @@ public record BackupRetention(
    * their dates. A backup with a date in the future does not stop the counting: it expires together
    * with the backup after it.
    */
-  private int expired(List<Moment> backups) {
+  private int expired(List<RestorePoint> backups) {
     Instant now = Instant.now();
     int expired = 0;
     for (int i = 0; i < backups.size(); i++) {
-      Moment end = backups.get(i);
+      RestorePoint end = backups.get(i);
       Instant time =
-          end.piece() > 0
+          end.increment() > 0
               ? Instant.ofEpochMilli(end.state().timeMs())
               : requireNonNull(BackupDirectory.timeInName(end.backup()));
       if (time.isBefore(now.minus(keepFor))) {

@@ -56,7 +56,7 @@ public final class BackupSettings {
     for (String key : config.sharedValues().keySet()) {
       List<String> values =
           answers.entrySet().stream()
-              .sorted(Comparator.comparing(answer -> answer.getKey().role() != user(key)))
+              .sorted(Comparator.comparing(answer -> answer.getKey().role() != mainRole(key)))
               .flatMap(answer -> answer.getValue().map(all -> all.values().get(key)).stream())
               .distinct()
               .toList();
@@ -75,7 +75,7 @@ public final class BackupSettings {
    * Returns the role of the nodes that mainly use a setting. If nodes report different values, the
    * backup saves the value of this role.
    */
-  private static Role user(String key) {
+  private static Role mainRole(String key) {
     if (key.startsWith("catalog.")) {
       return Role.CATALOG;
     }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
-import toystore.backup.place.BackupTarget;
+import toystore.backup.targets.BackupTarget;
 import toystore.internal.stored.backup.BackupFiles;
 import toystore.internal.time.Deadline;
 import toystore.settings.StoreConfig;
@@ -25,7 +25,7 @@ import toystore.toyctl.cluster.nodes.NodeClient;
  */
 public final class BackupUpdater implements Closeable {
   /** The operations that the command {@code backup follow} provides to the updater. */
-  public interface Surroundings {
+  public interface Environment {
     /** Reloads the settings and the client certificate, and returns the settings. */
     StoreConfig connect();
 
@@ -48,7 +48,7 @@ public final class BackupUpdater implements Closeable {
     /**
      * Called when the updater chooses a backup. It will add increments after this restore point.
      */
-    void following(BackupDirectory directory, Moment moment);
+    void following(BackupDirectory directory, RestorePoint restorePoint);
 
     /**
      * Checks whether the backups have sales that the store lacks. Returns true if the check
@@ -66,15 +66,15 @@ public final class BackupUpdater implements Closeable {
    * The limits that decide when the updater inspects the target, and when it joins a backup and its
    * increments into a new full backup.
    *
-   * @param pieces the number of increments that triggers a join. It limits the time that a restore
-   *     takes
+   * @param increments the number of increments that triggers a join. It limits the time that a
+   *     restore takes
    * @param age the age of the full backup that also triggers a join. If the operator creates a full
    *     backup every night, this age is never reached
    * @param inspection how often the updater looks for a newer backup, and checks that the files of
    *     its current backup still exist. It reads the new increments back once in five such
    *     intervals
    */
-  public record Limits(int pieces, Duration age, Duration inspection, int rowsPerFile) {
+  public record Limits(int increments, Duration age, Duration inspection, int rowsPerFile) {
     public static final Limits USUAL =
         new Limits(
             20_000, Duration.ofHours(25), Duration.ofMinutes(1), BackupCreator.ORDERS_PER_FILE);
@@ -83,7 +83,7 @@ public final class BackupUpdater implements Closeable {
   private static final Duration LONG_PAUSE = Duration.ofMinutes(5);
   private static final int MAX_CONFLICTS = 5;
 
-  private final Surroundings surroundings;
+  private final Environment environment;
   private final Duration timeout;
   private final Limits limits;
   private final BackupUpkeep upkeep;
@@ -98,7 +98,7 @@ public final class BackupUpdater implements Closeable {
   private volatile Deadline nextInspection = Deadline.in(Duration.ZERO);
   private Deadline nextBase = Deadline.in(Duration.ZERO);
 
-  /** The name of the current backup, as last passed to {@link Surroundings#following}. */
+  /** The name of the current backup, as last passed to {@link Environment#following}. */
   private String followed = "";
 
   /**
@@ -111,7 +111,7 @@ public final class BackupUpdater implements Closeable {
    * Whether the next round must write an increment even if the store's data have not changed, so
    * that new settings are saved at once.
    */
-  private boolean pieceDue;
+  private boolean incrementDue;
 
   private sealed interface State {}
 
@@ -122,7 +122,7 @@ public final class BackupUpdater implements Closeable {
    * The state in which the updater is connected to the store, and must find a backup that the store
    * continues.
    */
-  private record Searching(PieceWriter store) implements State {}
+  private record Searching(IncrementWriter store) implements State {}
 
   /**
    * The state in which the updater adds increments to a backup.
@@ -131,31 +131,32 @@ public final class BackupUpdater implements Closeable {
    *     the updater looks for a newer backup
    * @param last the restore point after which the next increment is added
    */
-  private record Following(PieceWriter store, BackupDirectory place, List<String> seen, Moment last)
+  private record Following(
+      IncrementWriter store, BackupDirectory backupDirectory, List<String> seen, RestorePoint last)
       implements State {
-    Following at(Moment moment) {
-      return new Following(store, place, seen, moment);
+    Following at(RestorePoint restorePoint) {
+      return new Following(store, backupDirectory, seen, restorePoint);
     }
   }
 
   /**
    * @param timeout the time limit of each step
    */
-  public BackupUpdater(Surroundings surroundings, Duration timeout, Limits limits) {
-    this.surroundings = surroundings;
+  public BackupUpdater(Environment environment, Duration timeout, Limits limits) {
+    this.environment = environment;
     this.timeout = timeout;
     this.limits = limits;
     this.upkeep =
         new BackupUpkeep(
-            surroundings, limits, this::end, () -> nextInspection = Deadline.in(Duration.ZERO));
+            environment, limits, this::end, () -> nextInspection = Deadline.in(Duration.ZERO));
   }
 
   /**
    * Copies all changes that the store acknowledged before this call, and returns the restore point
    * that contains them. It may be called again after a failure.
    */
-  public Moment copy() throws IOException, InterruptedException {
-    Moment reached = copyNow();
+  public RestorePoint copy() throws IOException, InterruptedException {
+    RestorePoint reached = copyNow();
     upkeep.beginIfDue(reached);
     return reached;
   }
@@ -164,7 +165,7 @@ public final class BackupUpdater implements Closeable {
    * Like {@link #copy}, but for the last round before the updater ends. It skips the pause that
    * follows a failed full backup, and starts no background checks or joins.
    */
-  public Moment copyLast() throws IOException, InterruptedException {
+  public RestorePoint copyLast() throws IOException, InterruptedException {
     nextBase = Deadline.in(Duration.ZERO);
     return copyNow();
   }
@@ -172,19 +173,19 @@ public final class BackupUpdater implements Closeable {
   /** Makes the next round reload the store's settings and save them in an increment. */
   public void nodesChanged() throws IOException {
     settingsDue = true;
-    pieceDue = true;
+    incrementDue = true;
     become(new Disconnected());
   }
 
-  private Moment copyNow() throws IOException, InterruptedException {
+  private RestorePoint copyNow() throws IOException, InterruptedException {
     try {
       if (state instanceof Following now && isOutdated(now)) {
         become(new Searching(now.store()));
       }
       for (int conflicts = 0; conflicts <= MAX_CONFLICTS; conflicts++) {
         Following now = following();
-        Moment reached =
-            now.store().store().hasMoreThan(now.last()) || pieceDue
+        RestorePoint reached =
+            now.store().store().hasMoreThan(now.last()) || incrementDue
                 ? append(now, conflicts)
                 : now.last();
         if (reached != null) {
@@ -203,7 +204,7 @@ public final class BackupUpdater implements Closeable {
    * comparison of the store with its backups.
    */
   private void noLeader() {
-    surroundings.expectComparison();
+    environment.expectComparison();
     upkeep.makeDue();
   }
 
@@ -211,7 +212,7 @@ public final class BackupUpdater implements Closeable {
     State left = state;
     state = next;
     if (left instanceof Following old && !(next instanceof Following)) {
-      old.place().close();
+      old.backupDirectory().close();
     }
   }
 
@@ -219,22 +220,22 @@ public final class BackupUpdater implements Closeable {
     Following now =
         switch (state) {
           case Disconnected _ -> {
-            StoreConfig config = surroundings.connect();
-            NodeClient client = surroundings.client(config);
-            yield findPlace(
-                new PieceWriter(
+            StoreConfig config = environment.connect();
+            NodeClient client = environment.client(config);
+            yield findOrCreateBackup(
+                new IncrementWriter(
                     config,
                     client,
                     timeout,
-                    new MomentReader(config, client, timeout, this::noLeader)));
+                    new RestorePointReader(config, client, timeout, this::noLeader)));
           }
-          case Searching searching -> findPlace(searching.store());
+          case Searching searching -> findOrCreateBackup(searching.store());
           case Following following -> following;
         };
     become(now);
     String name = BackupDirectory.name(now.last().backup());
     if (!followed.equals(name)) {
-      surroundings.following(now.place(), now.last());
+      environment.following(now.backupDirectory(), now.last());
       followed = name;
       upkeep.makeDue();
     }
@@ -245,28 +246,29 @@ public final class BackupUpdater implements Closeable {
    * Adds the next increment, and returns the new restore point. Returns null if another updater has
    * added that increment first, or if the store does not continue the backup.
    */
-  private @Nullable Moment append(Following now, int conflicts)
+  private @Nullable RestorePoint append(Following now, int conflicts)
       throws IOException, InterruptedException {
-    Moment before = now.last();
-    Moment added;
+    RestorePoint before = now.last();
+    RestorePoint added;
     try {
-      added = now.store().append(now.place(), before, settingsDue);
-    } catch (PieceWriter.OtherHistoryException e) {
+      added = now.store().append(now.backupDirectory(), before, settingsDue);
+    } catch (IncrementWriter.OtherHistoryException e) {
       end(followed, ErrorText.reason(e));
       become(new Searching(now.store()));
       return null;
     }
-    Moment end = added;
+    RestorePoint end = added;
     if (end == null) {
       // Another updater was faster. Usually it is only one increment ahead, so after the first
       // conflict just read that increment. This avoids listing the target.
       end =
           conflicts == 0
-              ? new Pieces(now.place(), before.backup()).newestUpTo(before.piece() + 1)
-              : intactEnd(now.place(), before.backup());
+              ? new Increments(now.backupDirectory(), before.backup())
+                  .newestUpTo(before.increment() + 1)
+              : intactEnd(now.backupDirectory(), before.backup());
     } else {
       settingsDue = false;
-      pieceDue = false;
+      incrementDue = false;
     }
     become(end == null ? new Searching(now.store()) : now.at(end));
     return added;
@@ -280,18 +282,19 @@ public final class BackupUpdater implements Closeable {
       return false;
     }
     nextInspection = Deadline.in(limits.inspection());
-    BackupTarget target = now.place().target();
+    BackupTarget target = now.backupDirectory().target();
     BackupFiles backup = now.last().backup();
     if (!target.list(backup.directory()).containsAll(BackupDirectory.fileNames(backup))
-        || new Pieces(now.place(), backup).last() < now.last().piece()) {
+        || new Increments(now.backupDirectory(), backup).last() < now.last().increment()) {
       end(followed, "files of the backup " + followed + " are gone");
       return true;
     }
-    return !now.seen().equals(target.list(now.place().path()));
+    return !now.seen().equals(target.list(now.backupDirectory().path()));
   }
 
   /** Finds the newest backup that the store continues. If there is none, creates a full backup. */
-  private Following findPlace(PieceWriter store) throws IOException, InterruptedException {
+  private Following findOrCreateBackup(IncrementWriter store)
+      throws IOException, InterruptedException {
     // Contact the store first. If it does not answer, this call throws before any request is sent
     // to a bucket.
     var _ = store.store().hasMoreThan(null);
@@ -299,11 +302,11 @@ public final class BackupUpdater implements Closeable {
     if (found == null) {
       nextBase.pause(nextBase.length());
       long begun = System.nanoTime();
-      try (BackupDirectory place = surroundings.open()) {
+      try (BackupDirectory backupDirectory = environment.open()) {
         // Compare before creating the backup, which takes long. A store that was rolled back would
         // sell the same units a second time meanwhile.
-        var _ = surroundings.compare(place);
-        upkeep.trust(surroundings.create(place, store.config()));
+        var _ = environment.compare(backupDirectory);
+        upkeep.trust(environment.create(backupDirectory, store.config()));
         found = search(store);
       } finally {
         // Back off after a failure, and pause longer the longer the attempt took. Otherwise a full
@@ -320,26 +323,27 @@ public final class BackupUpdater implements Closeable {
     return found;
   }
 
-  private @Nullable Following search(PieceWriter store) throws IOException, InterruptedException {
-    BackupDirectory place = surroundings.open();
-    Moment end = null;
+  private @Nullable Following search(IncrementWriter store)
+      throws IOException, InterruptedException {
+    BackupDirectory backupDirectory = environment.open();
+    RestorePoint end = null;
     try {
-      List<String> seen = place.target().list(place.path());
-      end = continued(store, place);
-      return end == null ? null : new Following(store, place, seen, end);
+      List<String> seen = backupDirectory.target().list(backupDirectory.path());
+      end = continued(store, backupDirectory);
+      return end == null ? null : new Following(store, backupDirectory, seen, end);
     } finally {
       if (end == null) {
-        place.close();
+        backupDirectory.close();
       }
     }
   }
 
-  private @Nullable Moment continued(PieceWriter store, BackupDirectory place)
+  private @Nullable RestorePoint continued(IncrementWriter store, BackupDirectory backupDirectory)
       throws IOException, InterruptedException {
     // Skip the backups of older formats, whose manifests lack the field "taken". An older release
     // would accept such a backup, and would restore it without its increments.
     List<BackupFiles> backups =
-        place.all().stream()
+        backupDirectory.all().stream()
             .filter(backup ->
                 backup.manifest().taken() != null
                     && backup.manifest().store().equals(store.config().cluster())
@@ -347,23 +351,25 @@ public final class BackupUpdater implements Closeable {
             .sorted(BackupRetention.HISTORY)
             .toList();
     for (BackupFiles backup : backups.reversed()) {
-      Moment end = ended.contains(BackupDirectory.name(backup)) ? null : intactEnd(place, backup);
-      if (store.store().continues(end == null ? Moment.of(backup) : end)) {
+      RestorePoint end =
+          ended.contains(BackupDirectory.name(backup)) ? null : intactEnd(backupDirectory, backup);
+      if (store.store().continues(end == null ? RestorePoint.of(backup) : end)) {
         return end;
       }
     }
     return null;
   }
 
-  private @Nullable Moment intactEnd(BackupDirectory place, BackupFiles backup) throws IOException {
-    Pieces pieces = new Pieces(place, backup);
-    long number = pieces.last();
-    Moment end = pieces.newestUpTo(number);
-    return end.piece() == number ? end : null;
+  private @Nullable RestorePoint intactEnd(BackupDirectory backupDirectory, BackupFiles backup)
+      throws IOException {
+    Increments increments = new Increments(backupDirectory, backup);
+    long number = increments.last();
+    RestorePoint end = increments.newestUpTo(number);
+    return end.increment() == number ? end : null;
   }
 
   private void end(String backup, String why) {
-    surroundings.warn(why + "; this backup gets no more pieces");
+    environment.warn(why + "; this backup gets no more pieces");
     ended.add(backup);
   }
 

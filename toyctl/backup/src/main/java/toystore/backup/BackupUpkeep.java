@@ -31,7 +31,7 @@ final class BackupUpkeep implements AutoCloseable {
    */
   private static final Duration BETWEEN_COMPARISONS = Duration.ofHours(1);
 
-  private final BackupUpdater.Surroundings surroundings;
+  private final BackupUpdater.Environment environment;
   private final BackupUpdater.Limits limits;
   private final BiConsumer<String, String> onDamage;
   private final Runnable onJoined;
@@ -40,7 +40,7 @@ final class BackupUpkeep implements AutoCloseable {
           Thread.ofPlatform().daemon().name("backup-upkeep").factory());
 
   /** The last restore point that was read back and found intact, or null. */
-  private volatile @Nullable Moment verified;
+  private volatile @Nullable RestorePoint verified;
 
   private Future<?> running = CompletableFuture.completedFuture(null);
   private Deadline next = Deadline.in(Duration.ZERO);
@@ -50,11 +50,11 @@ final class BackupUpkeep implements AutoCloseable {
    * @param onDamage receives the name of a damaged backup, and a description of the damage
    */
   BackupUpkeep(
-      BackupUpdater.Surroundings surroundings,
+      BackupUpdater.Environment environment,
       BackupUpdater.Limits limits,
       BiConsumer<String, String> onDamage,
       Runnable onJoined) {
-    this.surroundings = surroundings;
+    this.environment = environment;
     this.limits = limits;
     this.onDamage = onDamage;
     this.onJoined = onJoined;
@@ -64,7 +64,7 @@ final class BackupUpkeep implements AutoCloseable {
    * Records that a new backup was verified when it was created, so that it is not read back again.
    */
   void trust(BackupFiles created) {
-    verified = Moment.of(created);
+    verified = RestorePoint.of(created);
   }
 
   void makeDue() {
@@ -76,42 +76,45 @@ final class BackupUpkeep implements AutoCloseable {
    * Starts the background work for the backup of this restore point, if the work is due and the
    * previous run has ended.
    */
-  void beginIfDue(Moment moment) {
-    long ageMs = Math.abs(moment.state().timeMs() - Moment.of(moment.backup()).state().timeMs());
+  void beginIfDue(RestorePoint restorePoint) {
+    long ageMs =
+        Math.abs(
+            restorePoint.state().timeMs()
+                - RestorePoint.of(restorePoint.backup()).state().timeMs());
     boolean joins =
-        moment.piece() >= limits.pieces()
-            || (moment.piece() > 1 && ageMs >= limits.age().toMillis());
+        restorePoint.increment() >= limits.increments()
+            || (restorePoint.increment() > 1 && ageMs >= limits.age().toMillis());
     if (running.isDone() && next.passed()) {
       next = Deadline.in(joins ? BETWEEN_JOINS : limits.inspection().multipliedBy(5));
       running =
-          background.submit(
-              () -> keepUp(BackupDirectory.name(moment.backup()), moment.piece(), joins));
+          background.submit(() ->
+              keepUp(BackupDirectory.name(restorePoint.backup()), restorePoint.increment(), joins));
     }
   }
 
-  private void keepUp(String name, long piece, boolean joins) {
-    try (BackupDirectory place = surroundings.open()) {
+  private void keepUp(String name, long increment, boolean joins) {
+    try (BackupDirectory directory = environment.open()) {
       if (nextComparison.passed()) {
         nextComparison = Deadline.in(BETWEEN_COMPARISONS);
-        if (!surroundings.compare(place)) {
+        if (!environment.compare(directory)) {
           nextComparison = Deadline.in(Duration.ZERO);
         }
       }
-      Moment moment;
+      RestorePoint restorePoint;
       try {
-        place.target().fetch(place.path().resolve(name).resolve(BackupFiles.MANIFEST));
-        BackupFiles backup = BackupFiles.open(place.path().resolve(name));
-        Moment checked = verified;
+        directory.target().fetch(directory.path().resolve(name).resolve(BackupFiles.MANIFEST));
+        BackupFiles backup = BackupFiles.open(directory.path().resolve(name));
+        RestorePoint checked = verified;
         if (joins || checked == null || !checked.backup().manifest().equals(backup.manifest())) {
-          BackupIntegrity.requireUnchanged(place.fetch(backup));
-          checked = Moment.of(backup);
+          BackupIntegrity.requireUnchanged(directory.fetch(backup));
+          checked = RestorePoint.of(backup);
         }
-        moment = new Pieces(place, backup).checkAfter(checked, piece);
-      } catch (IOException | Pieces.GapException e) {
+        restorePoint = new Increments(directory, backup).checkAfter(checked, increment);
+      } catch (IOException | Increments.GapException e) {
         if (!background.isShutdown()) {
           onDamage.accept(
               name,
-              place.shown(
+              directory.shown(
                   "the backup "
                       + name
                       + " is damaged: "
@@ -120,13 +123,14 @@ final class BackupUpkeep implements AutoCloseable {
         }
         return;
       }
-      verified = moment;
+      verified = restorePoint;
       if (joins) {
-        surroundings.join(place, () -> PieceJoin.intoBase(place, moment, limits.rowsPerFile()));
+        environment.join(
+            directory, () -> IncrementJoin.intoBase(directory, restorePoint, limits.rowsPerFile()));
         onJoined.run();
       }
     } catch (IOException | RuntimeException e) {
-      surroundings.warn(
+      environment.warn(
           "the pieces of "
               + name
               + " were not checked and joined: "

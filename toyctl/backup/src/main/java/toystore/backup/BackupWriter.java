@@ -143,7 +143,11 @@ final class BackupWriter implements AutoCloseable {
       BackupManifest.@Nullable Settings settings) {}
 
   static void writeManifest(
-      Path target, Moment.State state, List<OrderFile> orders, List<OrderFile> records, Rest rest)
+      Path target,
+      RestorePoint.State state,
+      List<OrderFile> orders,
+      List<OrderFile> records,
+      Rest rest)
       throws IOException {
     OrderHead head = state.head();
     BackupFiles.writeManifest(

@@ -23,9 +23,9 @@ import toystore.toyctl.cluster.ToyctlException;
  * <p>The backup's first increment provides the rest. It states the counts and hashes with which the
  * orders and records of the full backup must end, and it contains all products and the settings.
  */
-final class BaseRepair implements PieceFile.Sink {
+final class BaseRepair implements IncrementFile.Sink {
   private final List<Stock> products = new ArrayList<>();
-  private PieceFile.@Nullable Header first;
+  private IncrementFile.@Nullable Header first;
 
   private BaseRepair() {}
 
@@ -38,18 +38,18 @@ final class BaseRepair implements PieceFile.Sink {
    */
   static @Nullable BackupFiles withoutManifest(
       BackupDirectory directory, Path backup, BackupFiles other) {
-    BaseRepair piece = new BaseRepair();
+    BaseRepair firstIncrement = new BaseRepair();
     try {
       var _ =
-          new Pieces(directory, BackupFiles.assuming(backup, other.manifest()))
-              .read(1, null, piece);
+          new Increments(directory, BackupFiles.withManifest(backup, other.manifest()))
+              .read(1, null, firstIncrement);
     } catch (IOException _) {
       return null;
     }
-    Moment.State state = requireNonNull(piece.first).before();
+    RestorePoint.State state = requireNonNull(firstIncrement.first).before();
     OrderHead head = state.head();
     String unknown = BackupFiles.MANIFEST;
-    return BackupFiles.assuming(
+    return BackupFiles.withManifest(
         backup,
         new BackupManifest(
             BackupManifest.FORMAT,
@@ -69,22 +69,22 @@ final class BaseRepair implements PieceFile.Sink {
    */
   static BackupFiles intact(BackupDirectory directory, BackupFiles base)
       throws IOException, InterruptedException {
-    BaseRepair piece = new BaseRepair();
+    BaseRepair firstIncrement = new BaseRepair();
     try {
-      var _ = new Pieces(directory, base).read(1, null, piece);
-    } catch (PieceFile.UnreadableException _) {
+      var _ = new Increments(directory, base).read(1, null, firstIncrement);
+    } catch (IncrementFile.UnreadableException _) {
       return base;
     }
-    PieceFile.Header first = requireNonNull(piece.first);
+    IncrementFile.Header first = requireNonNull(firstIncrement.first);
     try {
       BackupIntegrity.requireUnchanged(base);
-      if (first.whole() && !first.before().equals(Moment.of(base).state())) {
+      if (first.whole() && !first.before().equals(RestorePoint.of(base).state())) {
         throw new IOException(BackupFiles.MANIFEST + " does not fit the first piece");
       }
       return base;
     } catch (IOException damage) {
-      for (Moment donor : donors(directory, base)) {
-        BackupFiles repaired = piece.tryWith(directory, base, donor, first);
+      for (RestorePoint donor : donors(directory, base)) {
+        BackupFiles repaired = firstIncrement.tryWith(directory, base, donor, first);
         if (repaired != null) {
           directory
               .warnings()
@@ -105,36 +105,37 @@ final class BaseRepair implements PieceFile.Sink {
    * enough. The backups that are closest to it in size come next, because they most likely have the
    * missing rows.
    */
-  private static List<Moment> donors(BackupDirectory directory, BackupFiles base)
+  private static List<RestorePoint> donors(BackupDirectory directory, BackupFiles base)
       throws IOException {
-    List<Moment> donors = new ArrayList<>(List.of(Moment.of(base)));
+    List<RestorePoint> donors = new ArrayList<>(List.of(RestorePoint.of(base)));
     for (BackupFiles other : directory.all(_ -> {})) {
       if (!other.directory().equals(base.directory())) {
-        donors.add(new Pieces(directory, other).newest());
+        donors.add(new Increments(directory, other).newest());
       }
     }
-    donors.sort(Comparator.comparingLong(one -> Math.abs(one.rows() - Moment.of(base).rows())));
+    donors.sort(
+        Comparator.comparingLong(one -> Math.abs(one.rows() - RestorePoint.of(base).rows())));
     return donors;
   }
 
   private @Nullable BackupFiles tryWith(
-      BackupDirectory directory, BackupFiles base, Moment donor, PieceFile.Header first)
+      BackupDirectory directory, BackupFiles base, RestorePoint donor, IncrementFile.Header first)
       throws InterruptedException {
     try {
-      BackupFiles other = PieceJoin.join(directory, directory.fetch(donor.backup()), donor);
+      BackupFiles other = IncrementJoin.join(directory, directory.fetch(donor.backup()), donor);
       List<BackupFiles> both = List.of(base, other);
       RowSources rows = new RowSources(_ -> {}).ordersOf(both).recordsOf(both);
       BackupFiles repaired =
           new PartialBackup(
                   rows, hasChanges(base, first) ? base : other, products, first.settings())
               .write(directory, BackupDirectory.name(base) + "+0", first.before());
-      return Moment.of(repaired).state().equals(first.before()) ? repaired : null;
+      return RestorePoint.of(repaired).state().equals(first.before()) ? repaired : null;
     } catch (IOException | ToyctlException _) {
       return null;
     }
   }
 
-  private static boolean hasChanges(BackupFiles base, PieceFile.Header first) {
+  private static boolean hasChanges(BackupFiles base, IncrementFile.Header first) {
     try (ChangesFile _ = base.changes()) {
       return base.manifest().changes().count() == first.before().changes();
     } catch (IOException _) {
@@ -143,7 +144,7 @@ final class BaseRepair implements PieceFile.Sink {
   }
 
   @Override
-  public void header(PieceFile.Header header) {
+  public void header(IncrementFile.Header header) {
     first = header;
   }
 

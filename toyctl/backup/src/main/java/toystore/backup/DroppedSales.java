@@ -59,15 +59,15 @@ public record DroppedSales(
    * much: a restore point gets its time after its rows were read, so a sale just before that time
    * may be in no backup.
    *
-   * @param momentMs the time of the last restore point from which the list was made
+   * @param restorePointMs the time of the last restore point from which the list was made
    */
-  public Instant completeUntil(long momentMs) {
+  public Instant completeUntil(long restorePointMs) {
     long lastRowMs =
         rows.stream()
             .mapToLong(row -> Instant.parse(row.time()).toEpochMilli())
             .max()
-            .orElse(momentMs);
-    return Instant.ofEpochMilli(Math.min(lastRowMs, momentMs));
+            .orElse(restorePointMs);
+    return Instant.ofEpochMilli(Math.min(lastRowMs, restorePointMs));
   }
 
   /** Returns whether an order, a refund, a payout or a call-off is lost. */
@@ -81,7 +81,7 @@ public record DroppedSales(
    * given restore points, because the lost history may have had further orders that reached no
    * backup.
    */
-  public long firstReused(List<Moment> ends) {
+  public long firstReused(List<RestorePoint> ends) {
     long afterEnds = ends.stream().mapToLong(end -> end.head().orders()).min().orElseThrow();
     return rows.stream()
         .filter(row -> row.kind().equals(MoneyRows.SALE) || row.kind().equals(MoneyRows.EXCHANGE))
@@ -100,7 +100,8 @@ public record DroppedSales(
    */
   record Evidence(DroppedSales lost, boolean sameStore, Set<String> histories) {}
 
-  static Evidence evidence(BackupDirectory directory, Moment end, KeptRows kept, Set<String> known)
+  static Evidence evidence(
+      BackupDirectory directory, RestorePoint end, KeptRows kept, Set<String> known)
       throws IOException {
     long confirmed = BackupMarks.confirmedIndex(directory, end);
     Reader reader = read(new Reader(directory, kept, confirmed), List.of(end), known);
@@ -112,7 +113,7 @@ public record DroppedSales(
    * restored.
    */
   public static DroppedSales byRestoring(
-      BackupFiles files, BackupDirectory directory, List<Moment> ends) throws IOException {
+      BackupFiles files, BackupDirectory directory, List<RestorePoint> ends) throws IOException {
     return of(directory, ends, KeptRows.of(files), Set.of());
   }
 
@@ -124,17 +125,17 @@ public record DroppedSales(
    * @param known the running hashes of lost rows to leave out
    */
   static DroppedSales of(
-      BackupDirectory directory, List<Moment> ends, KeptRows kept, Set<String> known)
+      BackupDirectory directory, List<RestorePoint> ends, KeptRows kept, Set<String> known)
       throws IOException {
     return read(new Reader(directory, kept, Long.MAX_VALUE), ends, known).sales();
   }
 
-  private static Reader read(Reader reader, List<Moment> ends, Set<String> known)
+  private static Reader read(Reader reader, List<RestorePoint> ends, Set<String> known)
       throws IOException {
     reader.lost.addAll(known);
     try (reader.kept) {
-      for (Moment end :
-          ends.stream().sorted(Comparator.comparingLong(Moment::rows)).toList().reversed()) {
+      for (RestorePoint end :
+          ends.stream().sorted(Comparator.comparingLong(RestorePoint::rows)).toList().reversed()) {
         reader.read(end);
       }
     } catch (UncheckedIOException e) {
@@ -143,7 +144,7 @@ public record DroppedSales(
     return reader;
   }
 
-  private static final class Reader implements PieceFile.Sink {
+  private static final class Reader implements IncrementFile.Sink {
     private final BackupDirectory directory;
     private final KeptRows kept;
     private final MoneyRows money = new MoneyRows();
@@ -187,17 +188,17 @@ public record DroppedSales(
           || kept.hasRecord(head.records() - 1, head.recordHash());
     }
 
-    void read(Moment end) throws IOException {
+    void read(RestorePoint end) throws IOException {
       if (knowsOrders(end.head()) && knowsRecords(end.head())) {
         return;
       }
       money.begin(end.name());
       readBase(directory.fetch(end.backup()));
-      Pieces pieces = new Pieces(directory, end.backup());
-      for (Iterator<Long> numbers = pieces.fetching(1, end.piece()); numbers.hasNext(); ) {
+      Increments increments = new Increments(directory, end.backup());
+      for (Iterator<Long> numbers = increments.fetching(1, end.increment()); numbers.hasNext(); ) {
         try {
-          var _ = pieces.read(numbers.next(), null, this);
-        } catch (PieceFile.UnreadableException e) {
+          var _ = increments.read(numbers.next(), null, this);
+        } catch (IncrementFile.UnreadableException e) {
           doubts.add(ErrorText.reason(e));
         }
       }
@@ -236,7 +237,7 @@ public record DroppedSales(
 
     private void learn(JournalRecord record) {
       kept.noteProgress();
-      money.learn(record);
+      money.notePaymentLabel(record);
       if (record.number() == 0) {
         sameStore = kept.hasRecord(0, record.hash());
       }

@@ -29,7 +29,7 @@ public final class LossProof {
   private final StoreConfig config;
   private final NodeClient client;
   private final Duration timeout;
-  private final Map<Moment, DroppedSales.Evidence> read = new HashMap<>();
+  private final Map<RestorePoint, DroppedSales.Evidence> read = new HashMap<>();
 
   /**
    * @param notes the notes in the store's data directory on this host
@@ -51,9 +51,10 @@ public final class LossProof {
    * Returns the restore points whose missing data is known to have been committed: the store lacks
    * an order or record of theirs that a majority of the replicas once had.
    */
-  public List<Moment> confirmed(List<Moment> ends) throws IOException, InterruptedException {
-    List<Moment> confirmed = new ArrayList<>();
-    for (Moment end : ends) {
+  public List<RestorePoint> confirmed(List<RestorePoint> ends)
+      throws IOException, InterruptedException {
+    List<RestorePoint> confirmed = new ArrayList<>();
+    for (RestorePoint end : ends) {
       if (BackupMarks.confirmedIndex(directory, end) == Long.MAX_VALUE
           || !evidence(end).lost().isEmpty()) {
         confirmed.add(end);
@@ -66,10 +67,10 @@ public final class LossProof {
    * Stops the store's sales if one of the restore points proves that the store has lost an order, a
    * refund, a payout or a call-off.
    */
-  public void stopIfProven(List<Moment> ends) throws IOException, InterruptedException {
+  public void stopIfProven(List<RestorePoint> ends) throws IOException, InterruptedException {
     SalesStop stop = new SalesStop(config, client, timeout);
     WentBack.State state = stop.state();
-    for (Moment end : state.stopped() ? List.<Moment>of() : ends) {
+    for (RestorePoint end : state.stopped() ? List.<RestorePoint>of() : ends) {
       DroppedSales.Evidence found = evidence(end);
       DroppedSales lost = found.lost();
       if (lost.concernsMoney()
@@ -91,7 +92,7 @@ public final class LossProof {
    *
    * @param rescues the store's restores, recoveries, heals and accepted losses
    */
-  private boolean provesAcrossRestore(Moment end, List<Restore> rescues)
+  private boolean provesAcrossRestore(RestorePoint end, List<Restore> rescues)
       throws IOException, InterruptedException {
     long endMs = end.state().timeMs();
     List<Restore> later = rescues.stream().filter(rescue -> rescue.timeMs() >= endMs).toList();
@@ -113,11 +114,12 @@ public final class LossProof {
         && new OrderMajority(config.nodes(Role.ORDER), client).has(own.head());
   }
 
-  private DroppedSales.Evidence evidence(Moment end) throws IOException, InterruptedException {
+  private DroppedSales.Evidence evidence(RestorePoint end)
+      throws IOException, InterruptedException {
     DroppedSales.Evidence found = read.get(end);
     if (found == null) {
       KeptRows kept =
-          new LeftBehind(directory, notes::stillComparing).keptRows(config, client, timeout);
+          new LossFinder(directory, notes::stillComparing).keptRows(config, client, timeout);
       found = DroppedSales.evidence(directory, end, kept, notes.knownRows());
       read.put(end, found);
     }

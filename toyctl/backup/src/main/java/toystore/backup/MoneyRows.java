@@ -84,8 +84,8 @@ public final class MoneyRows {
    * Starts reading another restore point. For its full backup and for each of its increments, the
    * caller must then pass the journal records before the orders.
    */
-  void begin(String moment) {
-    backup = moment;
+  void begin(String restorePoint) {
+    backup = restorePoint;
     labels.clear();
     checkouts.clear();
   }
@@ -94,7 +94,7 @@ public final class MoneyRows {
    * Remembers the payment label of the orders that a record creates. Call it for every record,
    * whether lost or not.
    */
-  void learn(JournalRecord record) {
+  void notePaymentLabel(JournalRecord record) {
     String label =
         record.entry() instanceof CheckoutEntry entry ? PaidBy.of(entry.checkout()) : null;
     if (label != null) {

@@ -23,7 +23,7 @@ import toystore.internal.stored.order.LoggedOrder;
  * records. From them it learns which secrets of access tokens were revoked or replaced, which
  * ticket codes were replaced, and which tickets were admitted.
  */
-public final class OtherHistories implements PieceFile.Sink {
+public final class OtherHistories implements IncrementFile.Sink {
   private final BackupFiles restored;
   private final BackupDirectory directory;
   private final TokenHistory tokens = new TokenHistory();
@@ -34,7 +34,7 @@ public final class OtherHistories implements PieceFile.Sink {
    * journal, the longest last. A backup is removed from this list when its last record is found in
    * another intact journal.
    */
-  private final List<Moment> unread = new ArrayList<>();
+  private final List<RestorePoint> unread = new ArrayList<>();
 
   private @Nullable RestoreEffects effects;
   private int changedTickets;
@@ -53,7 +53,7 @@ public final class OtherHistories implements PieceFile.Sink {
   public void saveChanges(Path data) throws IOException {
     for (BackupFiles backup : directory.all(_ -> {})) {
       if (backup.manifest().store().equals(restored.manifest().store())) {
-        unread.add(new Pieces(directory, backup).newest());
+        unread.add(new Increments(directory, backup).newest());
       }
     }
     unread.removeIf(end -> end.head().records() == 0);
@@ -90,7 +90,7 @@ public final class OtherHistories implements PieceFile.Sink {
   }
 
   /** Reads the intact part of a damaged backup. Another backup may contain the remaining rows. */
-  private void read(Moment end) throws IOException {
+  private void read(RestorePoint end) throws IOException {
     tokens.beginHistory();
     tickets.beginHistory();
     intact = true;
@@ -101,11 +101,11 @@ public final class OtherHistories implements PieceFile.Sink {
     } catch (IOException _) {
       intact = false;
     }
-    Pieces pieces = new Pieces(directory, end.backup());
-    for (Iterator<Long> numbers = pieces.fetching(1, end.piece()); numbers.hasNext(); ) {
+    Increments increments = new Increments(directory, end.backup());
+    for (Iterator<Long> numbers = increments.fetching(1, end.increment()); numbers.hasNext(); ) {
       try {
-        var _ = pieces.read(numbers.next(), null, this);
-      } catch (PieceFile.UnreadableException _) {
+        var _ = increments.read(numbers.next(), null, this);
+      } catch (IncrementFile.UnreadableException _) {
         intact = false;
       }
     }

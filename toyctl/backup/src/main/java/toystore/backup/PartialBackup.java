@@ -34,7 +34,7 @@ record PartialBackup(
    * @param end where the new backup ends. Only its time, its log index and its counts are used, and
    *     its hashes are ignored
    */
-  BackupFiles write(BackupDirectory directory, String name, Moment.State end)
+  BackupFiles write(BackupDirectory directory, String name, RestorePoint.State end)
       throws IOException, InterruptedException {
     Path target = directory.joined().resolve(name);
     DurableFiles.deleteTree(target);
@@ -47,8 +47,8 @@ record PartialBackup(
       orders = writer.orders(end.head().orders(), List.of());
       records = writer.records(end.head().records(), List.of());
     }
-    Map<String, Long> sold = new HashMap<>();
-    orders.units().forEach((product, units) -> sold.put(product, units.ordered()));
+    Map<String, Long> orderedUnits = new HashMap<>();
+    orders.units().forEach((product, units) -> orderedUnits.put(product, units.ordered()));
     List<ProductChangeLine> last = new ArrayList<>();
     BackupManifest.Changes changes;
     try (ChangesFile all = catalog.changes()) {
@@ -65,7 +65,7 @@ record PartialBackup(
     OrderHead head = end.head();
     BackupWriter.writeManifest(
         target,
-        new Moment.State(
+        new RestorePoint.State(
             end.timeMs(),
             new OrderHead(
                 head.index(), head.orders(), orders.hash(), head.records(), records.hash()),
@@ -77,7 +77,7 @@ record PartialBackup(
             catalog.manifest().store(),
             BackupFiles.writeProducts(
                 target,
-                BackupCreator.afterOrders(products, sold, records.units(), true),
+                BackupCreator.afterOrders(products, orderedUnits, records.units(), true),
                 catalog.manifest().products().logIndex()),
             changes,
             settings == null ? null : BackupFiles.writeSettings(target, settings)));

@@ -39,7 +39,7 @@ public record SalesStop(StoreConfig config, NodeClient client, Duration timeout)
   }
 
   private Node leader() throws IOException, InterruptedException {
-    MomentReader store = new MomentReader(config, client, timeout);
+    RestorePointReader store = new RestorePointReader(config, client, timeout);
     var _ = store.head();
     return store.orderReplicas().getFirst();
   }

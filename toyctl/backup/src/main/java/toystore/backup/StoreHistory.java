@@ -48,8 +48,9 @@ record StoreHistory(NodeClient client, Duration timeout) {
    * answers. If there are none, returns all restore points, so that the caller can report what is
    * wrong with the newest one.
    */
-  List<Moment> own(List<Moment> backups, List<Node> replicas) throws InterruptedException {
-    List<Moment> own = select(backups, Moment::head, replicas, this::continues);
+  List<RestorePoint> own(List<RestorePoint> backups, List<Node> replicas)
+      throws InterruptedException {
+    List<RestorePoint> own = select(backups, RestorePoint::head, replicas, this::continues);
     return own.isEmpty() ? backups : own;
   }
 

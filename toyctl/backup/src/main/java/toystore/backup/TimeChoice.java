@@ -16,7 +16,7 @@ import toystore.toyctl.cluster.ToyctlException;
 
 /**
  * Produces the state of the store at the time {@code untilMs}. It finds the restore points before
- * and after that time, and lets a {@link MomentCut} cut between them.
+ * and after that time, and lets a {@link PointInTimeCut} cut between them.
  *
  * @param backups all backups, the oldest first
  * @param name the name of the temporary backup that is produced
@@ -28,27 +28,27 @@ record TimeChoice(BackupDirectory directory, List<BackupFiles> backups, long unt
    *
    * @param last the last restore point that is not after {@code untilMs}
    */
-  BackupFiles after(MomentChoice.Chosen last) throws IOException, InterruptedException {
-    Moment next = next(last.moment());
+  BackupFiles after(RestorePointChoice.Chosen last) throws IOException, InterruptedException {
+    RestorePoint next = next(last.restorePoint());
     if (next == null) {
       return last.files();
     }
     try {
-      BackupFiles later = PieceJoin.open(directory, next);
+      BackupFiles later = IncrementJoin.open(directory, next);
       BackupIntegrity.requireUnchanged(later);
       BackupFiles before =
-          continues(later, last.moment())
+          continues(later, last.restorePoint())
               ? last.files()
-              : partingMs(later, last.files()) <= untilMs ? ancestor(later) : null;
+              : divergenceMs(later, last.files()) <= untilMs ? ancestor(later) : null;
       return before == null
           ? last.files()
-          : new MomentCut(before, later).at(untilMs, directory, name);
+          : new PointInTimeCut(before, later).at(untilMs, directory, name);
     } catch (IOException e) {
       directory
           .warnings()
           .accept(
               "what happened after "
-                  + last.moment().time()
+                  + last.restorePoint().time()
                   + " cannot be restored: "
                   + FailureText.reasonWithPath(e));
       return last.files();
@@ -59,20 +59,23 @@ record TimeChoice(BackupDirectory directory, List<BackupFiles> backups, long unt
    * Returns the restore point of the backup's next increment. If there is no further increment,
    * returns that of the store's first full backup after {@code untilMs}, or null.
    */
-  private @Nullable Moment next(Moment moment) throws IOException {
-    Pieces pieces = new Pieces(directory, moment.backup());
-    return moment.piece() < pieces.last()
-        ? pieces.replay(moment, moment.piece() + 1, Long.MAX_VALUE, PieceFile.Sink.NONE)
+  private @Nullable RestorePoint next(RestorePoint restorePoint) throws IOException {
+    Increments increments = new Increments(directory, restorePoint.backup());
+    return restorePoint.increment() < increments.last()
+        ? increments.replay(
+            restorePoint, restorePoint.increment() + 1, Long.MAX_VALUE, IncrementFile.Sink.NONE)
         : backups.stream()
-            .filter(backup -> backup.manifest().store().equals(moment.backup().manifest().store()))
-            .map(Moment::of)
+            .filter(backup ->
+                backup.manifest().store().equals(restorePoint.backup().manifest().store()))
+            .map(RestorePoint::of)
             .filter(one -> one.state().timeMs() > untilMs)
             .findFirst()
             .orElse(null);
   }
 
-  private static boolean continues(BackupFiles later, Moment moment) throws IOException {
-    Moment.State state = moment.state();
+  private static boolean continues(BackupFiles later, RestorePoint restorePoint)
+      throws IOException {
+    RestorePoint.State state = restorePoint.state();
     boolean hasChanges = state.lastChange().isEmpty();
     try (ChangesFile changes = later.changes()) {
       for (var page = changes.nextPage();
@@ -85,7 +88,7 @@ record TimeChoice(BackupDirectory directory, List<BackupFiles> backups, long unt
                         && line.identity().equals(state.lastChange()));
       }
     }
-    return hasChanges && BackupHistory.notContainedIn(later, List.of(moment)).isEmpty();
+    return hasChanges && BackupHistory.notContainedIn(later, List.of(restorePoint)).isEmpty();
   }
 
   /**
@@ -93,7 +96,7 @@ record TimeChoice(BackupDirectory directory, List<BackupFiles> backups, long unt
    * rollback. This is the time of its first order or journal record that {@code other} lacks, or
    * {@link Long#MAX_VALUE} if there is none.
    */
-  private static long partingMs(BackupFiles later, BackupFiles other) throws IOException {
+  private static long divergenceMs(BackupFiles later, BackupFiles other) throws IOException {
     try (KeptRows common = KeptRows.of(other);
         OrderFileReader orders = later.orders();
         var records = new JournalFileReader(later.directory(), later.manifest().journalFiles())) {
@@ -121,7 +124,8 @@ record TimeChoice(BackupDirectory directory, List<BackupFiles> backups, long unt
    */
   private BackupFiles ancestor(BackupFiles later) throws IOException {
     for (BackupFiles backup : backups.reversed()) {
-      if (Moment.of(backup).state().timeMs() <= untilMs && continues(later, Moment.of(backup))) {
+      if (RestorePoint.of(backup).state().timeMs() <= untilMs
+          && continues(later, RestorePoint.of(backup))) {
         return directory.fetch(backup);
       }
     }

@@ -32,7 +32,7 @@ class MoneyRowsTest {
 
   private void lose(long orders, JournalEntry entry) {
     var record = new JournalRecord(0, new JournalRecord.Stamp(1, 1, 1), orders, entry, "");
-    list.learn(record);
+    list.notePaymentLabel(record);
     list.add(record);
   }
 
@@ -135,7 +135,7 @@ class MoneyRowsTest {
   @Test
   @DisplayName("A free ticket moves no money, also if only its cancellation is lost")
   void free() {
-    list.learn(
+    list.notePaymentLabel(
         new JournalRecord(
             0, new JournalRecord.Stamp(1, 1, 1), 0, checkout(PaidBy.FREE, null, 3000), ""));
     cancel(0, false, null, null);

@@ -19,7 +19,7 @@ public final class LocalPath {
   private static final Pattern REMOTE =
       Pattern.compile("(?s)(?![^/:@]*\\d\\d:\\d\\d)[^/]*:.*|\\\\\\\\.*");
 
-  private static final Pattern SHARE = Pattern.compile("(?s)/(/[^/]+)/.*");
+  private static final Pattern NETWORK_PATH = Pattern.compile("(?s)/(/[^/]+)/.*");
 
   private LocalPath() {}
 
@@ -31,9 +31,9 @@ public final class LocalPath {
     if (text.startsWith("~") || text.startsWith("$")) {
       return "begins with " + text.charAt(0) + ", which no shell has expanded";
     }
-    Matcher share = SHARE.matcher(text);
+    Matcher networkPath = NETWORK_PATH.matcher(text);
     return REMOTE.matcher(text).matches()
-            || (share.matches() && !Files.exists(Path.of(share.group(1))))
+            || (networkPath.matches() && !Files.exists(Path.of(networkPath.group(1))))
         ? "looks like a place on another host"
         : null;
   }

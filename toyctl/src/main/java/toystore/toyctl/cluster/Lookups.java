@@ -72,7 +72,7 @@ public final class Lookups {
       StoreResult.Failed<?> refused,
       Deadline deadline)
       throws InterruptedException {
-    List<String> names = store.ifKnown(deadline.timeLimit(), Lookups::listedNames);
+    List<String> names = store.readOrNull(deadline.timeLimit(), Lookups::listedNames);
     String similar = names == null ? null : Spelling.nearest(name, names);
     return new ToyctlException(
         ExitCode.FAILED,

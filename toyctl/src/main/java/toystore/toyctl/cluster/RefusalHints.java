@@ -17,7 +17,7 @@ final class RefusalHints {
    * opening time of the sale. The text gives times in the given zone, because the store's message
    * has them in UTC. Returns an empty string if there is nothing to add.
    */
-  static String addition(Refusal refusal, ZoneId zone) {
+  static String messageSuffix(Refusal refusal, ZoneId zone) {
     if (refusal.ticket() != null) {
       String admissions = TicketText.admissions(refusal.ticket(), zone);
       return "; it is "

@@ -103,8 +103,8 @@ public final class StoreCalls {
       return call.on(new ToyStore(transport, limit, repeatsReads));
     } catch (StoreException e) {
       StoreResult.Failed<?> failed = e.failure();
-      if (StoreErrors.isStop(failed)) {
-        throw StoreErrors.stopped();
+      if (StoreErrors.isSalesStop(failed)) {
+        throw StoreErrors.salesStopped();
       }
 
       boolean refused =
@@ -113,7 +113,7 @@ public final class StoreCalls {
         throw new ToyctlException(
             e.status() == StoreErrors.WRONG_ARGUMENT ? ExitCode.USAGE : ExitCode.FAILED,
             what,
-            ErrorText.reason(failed) + addition(e.refusal(), limit),
+            ErrorText.reason(failed) + refusalSuffix(e.refusal(), limit),
             RefusalHints.remedy(e.refusal(), "toyctl " + what.split(" ", 2)[0] + " --help"),
             e);
       }
@@ -143,19 +143,20 @@ public final class StoreCalls {
    * admissions, or the opening time of the sale. Times are in the store's zone. Returns an empty
    * string if there are no details.
    */
-  public String addition(@Nullable Refusal refusal, Duration limit) throws InterruptedException {
+  public String refusalSuffix(@Nullable Refusal refusal, Duration limit)
+      throws InterruptedException {
     return refusal == null || (refusal.ticket() == null && refusal.opensAt() == null)
         ? ""
-        : RefusalHints.addition(
+        : RefusalHints.messageSuffix(
             refusal,
-            requireNonNullElse(ifKnown(limit, store -> store.sales().zone()), ZoneOffset.UTC));
+            requireNonNullElse(readOrNull(limit, store -> store.sales().zone()), ZoneOffset.UTC));
   }
 
   /**
    * Reads optional information, without which the command can still print its output. Returns null
    * if the read fails.
    */
-  public <T> @Nullable T ifKnown(Duration limit, StoreCall<T> read) throws InterruptedException {
+  public <T> @Nullable T readOrNull(Duration limit, StoreCall<T> read) throws InterruptedException {
     try {
       return read.on(client(limit));
     } catch (StoreException | ToyctlException _) {

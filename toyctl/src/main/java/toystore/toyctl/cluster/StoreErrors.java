@@ -60,14 +60,14 @@ public record StoreErrors(List<String> frontEnds, Supplier<@Nullable String> obs
   /**
    * Returns whether the request failed because the store has stopped its sales after a rollback.
    */
-  public static boolean isStop(StoreResult.Failed<?> failed) {
+  public static boolean isSalesStop(StoreResult.Failed<?> failed) {
     return failed instanceof StoreResult.Refused<?> refused
         && refused.status() == WentBack.REFUSAL.code()
         && WentBack.CODE.equals(refused.error().path("requested").stringValue(null));
   }
 
   /** Returns the error which says that the store has stopped its sales after a rollback. */
-  public static ToyctlException stopped() {
+  public static ToyctlException salesStopped() {
     return new ToyctlException(ExitCode.NO_QUORUM, "nobody can buy", WentBack.WHY, "toyctl status");
   }
 
@@ -92,16 +92,16 @@ public record StoreErrors(List<String> frontEnds, Supplier<@Nullable String> obs
         failed instanceof StoreResult.Unanswered<?>(_, StoreResult.Reason reason, IOException cause)
             && reason == StoreResult.Reason.TIMED_OUT
             && cause.getSuppressed().length == 0;
-    return (onlyTimedOut ? "" : " (" + ErrorText.reason(failed) + ")") + lack(failed);
+    return (onlyTimedOut ? "" : " (" + ErrorText.reason(failed) + ")") + obstacleText(failed);
   }
 
   /**
    * Returns a semicolon followed by the reason why nobody can buy. Returns an empty string if the
    * failure is not temporary, or if no reason is known.
    */
-  private String lack(StoreResult.Failed<?> failed) {
-    String lack = failed.temporary() ? obstacle.get() : null;
-    return lack == null ? "" : "; " + lack;
+  private String obstacleText(StoreResult.Failed<?> failed) {
+    String obstacleText = failed.temporary() ? obstacle.get() : null;
+    return obstacleText == null ? "" : "; " + obstacleText;
   }
 
   /** Returns the error for a failed request that has had no effect on the store. */
@@ -121,7 +121,7 @@ public record StoreErrors(List<String> frontEnds, Supplier<@Nullable String> obs
           new ToyctlException(
               refused.status() == WRONG_ARGUMENT ? ExitCode.USAGE : exitCode,
               what,
-              refused.message() + lack(failed),
+              refused.message() + obstacleText(failed),
               topic.remedy(refused.status()));
       case StoreResult.Unanswered<?>(_, _, IOException cause)
           when FailureText.isRefusedCertificate(cause) ->
@@ -144,7 +144,7 @@ public record StoreErrors(List<String> frontEnds, Supplier<@Nullable String> obs
                 new ToyctlException(
                     ExitCode.TIMED_OUT,
                     what,
-                    ErrorText.reason(failed) + lack(failed),
+                    ErrorText.reason(failed) + obstacleText(failed),
                     "toyctl status",
                     unanswered.cause());
             case CONNECTION_LOST, MALFORMED ->

@@ -10,7 +10,7 @@ final class AppliedIndexWaits {
   private record Wait(long index, CompletableFuture<Void> future) {}
 
   private final List<Wait> waits = new ArrayList<>();
-  private volatile boolean someWait;
+  private volatile boolean hasWaits;
 
   /**
    * Returns a future for the entry at this index. The caller must then call {@link #complete},
@@ -20,20 +20,20 @@ final class AppliedIndexWaits {
     CompletableFuture<Void> future = new CompletableFuture<>();
     synchronized (waits) {
       waits.add(new Wait(index, future));
-      someWait = true;
+      hasWaits = true;
     }
     return future;
   }
 
   /** Completes the futures for all indexes up to {@code appliedIndex}. */
   void complete(long appliedIndex) {
-    if (!someWait) {
+    if (!hasWaits) {
       return;
     }
     List<Wait> done = new ArrayList<>();
     synchronized (waits) {
       waits.removeIf(w -> (w.index() <= appliedIndex || w.future().isDone()) && done.add(w));
-      someWait = !waits.isEmpty();
+      hasWaits = !waits.isEmpty();
     }
     done.forEach(w -> w.future().complete(null));
   }

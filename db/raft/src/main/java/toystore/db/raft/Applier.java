@@ -41,7 +41,7 @@ final class Applier {
    * Until the JIT compiler has compiled the code, applying a full batch of entries can take longer
    * than an election timeout.
    */
-  private static final long MAX_BYTES_OF_CALLER = 8 << 10;
+  private static final long MAX_BYTES_ON_CALLING_THREAD = 8 << 10;
 
   private final MemberState member;
   private final CommittedLog committed;
@@ -81,7 +81,7 @@ final class Applier {
    * the applier's own thread to apply them instead.
    */
   void applyCommitted() {
-    if (state.applyMayBlock() || !applyAtMost(MAX_BYTES_OF_CALLER)) {
+    if (state.applyMayBlock() || !applyAtMost(MAX_BYTES_ON_CALLING_THREAD)) {
       LockSupport.unpark(thread);
     }
   }

@@ -106,13 +106,13 @@ final class ElectionTimer implements Closeable {
    * @return nanoseconds until the next check, or 0 to start an election now
    */
   private long check(long lateNanos) {
-    boolean processStoodStill = patience.isOverdue(lateNanos, stepDownNanos);
+    boolean processWasPaused = patience.isOverdue(lateNanos, stepDownNanos);
     patience.observeDelay(lateNanos);
     // If this thread has woken late, the process was probably paused, and messages from the other
     // members may have arrived but not been read yet. So skip this check and wait one more
     // interval. Never skip twice in a row, or repeated pauses could delay the check forever.
     waitedAfterPause =
-        lateNanos > Patience.HARMLESS_DELAY && !processStoodStill && !waitedAfterPause;
+        lateNanos > Patience.HARMLESS_DELAY && !processWasPaused && !waitedAfterPause;
     if (waitedAfterPause) {
       return intervalNanos;
     }
@@ -137,7 +137,7 @@ final class ElectionTimer implements Closeable {
             : Math.clamp(patienceLeft(now), 0, intervalNanos / 2);
       }
       boolean alone = raft.members().size() == 1;
-      if (!alone && (processStoodStill || !heardFromMajority(now))) {
+      if (!alone && (processWasPaused || !heardFromMajority(now))) {
         LOG.log(Level.INFO, "{0} does not hear from a majority and steps down", member.name());
         raft.stepDown(now, now + stepDownNanos);
       }

@@ -54,7 +54,7 @@ final class MembershipChange implements GroupMembership {
         (leader, deadline) -> {
           List<Member> members = new ArrayList<>(member.members());
           if (Member.named(added.name(), members) != null) {
-            commitPresentMembers(leader, deadline);
+            commitCurrentMembers(leader, deadline);
             return;
           }
           members.add(added);
@@ -77,7 +77,7 @@ final class MembershipChange implements GroupMembership {
           List<Member> members = member.members();
           List<Member> others = members.stream().filter(m -> !m.name().equals(name)).toList();
           if (others.size() == members.size()) {
-            commitPresentMembers(leader, deadline);
+            commitCurrentMembers(leader, deadline);
             return;
           }
           awaitMajority(leader, name, others, deadline);
@@ -205,7 +205,7 @@ final class MembershipChange implements GroupMembership {
    * leader's term. That also commits the earlier entry that contains the list. Until then, another
    * leader could remove that entry from the log.
    */
-  private void commitPresentMembers(LeaderState leader, long deadline) throws IOException {
+  private void commitCurrentMembers(LeaderState leader, long deadline) throws IOException {
     CompletableFuture<ReplicatedLog.Applied> noOp = member.propose(leader, new byte[0]);
     if (noOp == null) {
       throw notLeading();

@@ -57,7 +57,7 @@ final class DirectorySync implements RaftStorageMetadataFile {
           // Ratis starts a new segment for the first entry of a log, and for the first entry after
           // a truncation. In these two cases, it would wrongly regard the index of the entry as
           // already synced.
-          RatisWrites.forgetEarlierSyncs(division.getRaftLog());
+          RatisWrites.resetSyncedIndex(division.getRaftLog());
         });
     RatisTimers.afterTask(division.getMemberId(), "truncatelog", () -> sync.segmentChanged(true));
     return sync;

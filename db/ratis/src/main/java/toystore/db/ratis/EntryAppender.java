@@ -25,11 +25,11 @@ final class EntryAppender extends GrpcLogAppender {
    * The round in which this appender takes part. The follower confirms the round by answering any
    * request whose call id is {@code firstCallId} or higher.
    */
-  private record Joined(HeartbeatRound round, long firstCallId) {}
+  private record JoinedRound(HeartbeatRound round, long firstCallId) {}
 
   private final AppenderSignal signal = new AppenderSignal();
   private volatile boolean stopped;
-  private volatile @Nullable Joined joined;
+  private volatile @Nullable JoinedRound joined;
 
   /**
    * The call id of the last request that was sent. The next two fields are the call id of the last
@@ -66,7 +66,7 @@ final class EntryAppender extends GrpcLogAppender {
    * round.
    */
   void join(HeartbeatRound round) {
-    joined = new Joined(round, getCallId());
+    joined = new JoinedRound(round, getCallId());
     notifyLogAppender();
   }
 
@@ -76,7 +76,7 @@ final class EntryAppender extends GrpcLogAppender {
         .fromFollower(getFollowerId().toString(), reply.getTerm(), System.nanoTime());
     long callId = reply.getServerReply().getCallId();
     answeredCallId.accumulateAndGet(callId, Math::max);
-    Joined last = joined;
+    JoinedRound last = joined;
     if (last != null
         && callId >= last.firstCallId()
         && reply.getResult() != AppendEntriesReplyProto.AppendResult.NOT_LEADER
@@ -94,7 +94,7 @@ final class EntryAppender extends GrpcLogAppender {
    * gets only the regular heartbeats.
    */
   private boolean roundNeedsRequest() {
-    Joined last = joined;
+    JoinedRound last = joined;
     return last != null && sentCallId < last.firstCallId() && answeredCallId.get() >= roundCallId;
   }
 
@@ -201,7 +201,7 @@ final class EntryAppender extends GrpcLogAppender {
   @Override
   public CompletableFuture<LifeCycle.State> stopAsync() {
     stopped = true;
-    Joined last = joined;
+    JoinedRound last = joined;
     if (last != null) {
       last.round().abandon();
     }

@@ -84,7 +84,7 @@ final class EntryReceiver implements InvocationHandler {
   public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
     if (method.getName().equals("appendEntriesAsync")) {
       AppendEntriesRequestProto request =
-          committingOnlyChecked((AppendEntriesRequestProto) arguments[0]);
+          withLimitedCommitIndex((AppendEntriesRequestProto) arguments[0]);
 
       RaftGroupId group = ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId());
       RaftServer.Division division = server.getDivision(group);
@@ -105,7 +105,8 @@ final class EntryReceiver implements InvocationHandler {
     }
     if (method.getName().equals("installSnapshot")) {
       try (var _ = acquire(delivery.writeLock())) {
-        return receiveNotice(withoutEarlierMembers((InstallSnapshotRequestProto) arguments[0]));
+        return receiveNotice(
+            withoutMembersUnlessListed((InstallSnapshotRequestProto) arguments[0]));
       }
     }
     boolean takeover = method.getName().equals("startLeaderElection");
@@ -131,7 +132,7 @@ final class EntryReceiver implements InvocationHandler {
    * therefore commit one entry of its own log that it has not compared with the leader's log. It
    * would then refuse forever to replace that entry.
    */
-  private static AppendEntriesRequestProto committingOnlyChecked(
+  private static AppendEntriesRequestProto withLimitedCommitIndex(
       AppendEntriesRequestProto request) {
     return request.hasPreviousLog()
         ? request
@@ -175,7 +176,8 @@ final class EntryReceiver implements InvocationHandler {
     }
   }
 
-  private InstallSnapshotRequestProto withoutEarlierMembers(InstallSnapshotRequestProto notice) {
+  private InstallSnapshotRequestProto withoutMembersUnlessListed(
+      InstallSnapshotRequestProto notice) {
     RaftConfigurationProto members =
         notice.getLastRaftConfigurationLogEntryProto().getConfigurationEntry();
     boolean isListed =

@@ -18,7 +18,7 @@ final class PeerMonitor {
   private final PeerConnections toLeader;
 
   /** The address that the Raft log gave for each member at the last check. */
-  private final Map<RaftPeerId, String> logged = new HashMap<>();
+  private final Map<RaftPeerId, String> loggedAddresses = new HashMap<>();
 
   private @Nullable RaftPeerId lastLeader;
 
@@ -61,7 +61,7 @@ final class PeerMonitor {
    * outdated.
    */
   private boolean hasMoved(RaftPeer peer) {
-    String before = logged.put(peer.getId(), peer.getAddress());
+    String before = loggedAddresses.put(peer.getId(), peer.getAddress());
     return before == null
         ? Member.named(peer.getId().toString(), settings.members()) == null
         : !before.equals(peer.getAddress());

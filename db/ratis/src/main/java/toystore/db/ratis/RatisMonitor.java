@@ -159,7 +159,7 @@ final class RatisMonitor implements AutoCloseable {
         return;
       }
       peerMonitor.check(division);
-      forgetEndedTransfer(division);
+      clearEndedTransfer(division);
       List<RaftPeer> peers = List.copyOf(division.getRaftConf().getCurrentPeers());
       List<RaftPeer> ready = List.of();
       if (info.isLeaderReady()) {
@@ -184,7 +184,7 @@ final class RatisMonitor implements AutoCloseable {
    * transfer fails at its very start, Ratis 3.3.1 answers the request, but does not clear it
    * (RATIS-2834). The leader would then refuse all commands for as long as it leads.
    */
-  private static void forgetEndedTransfer(RaftServer.Division division) {
+  private static void clearEndedTransfer(RaftServer.Division division) {
     Object transfer = RatisInternals.field(division, "transferLeadership");
     @SuppressWarnings("unchecked")
     var pending = (AtomicReference<@Nullable Object>) RatisInternals.field(transfer, "pending");

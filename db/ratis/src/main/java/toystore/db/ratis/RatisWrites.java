@@ -51,7 +51,7 @@ final class RatisWrites implements HungDiskDetector.LogWrites {
    * index, even if that entry has since been truncated. It also regards index 0 as synced from the
    * start (RATIS-2906).
    */
-  static void forgetEarlierSyncs(RaftLog log) {
+  static void resetSyncedIndex(RaftLog log) {
     var _ =
         call(field(field(log, "fileLogWorker"), "writeTasks"), "updateIndex", log.getFlushIndex());
   }

@@ -97,20 +97,20 @@ final class SilentLeaderTimer implements AutoCloseable {
         return minMs;
       }
       Object follower = state.get();
-      long timeoutMs = leader != null && isNext(leader) ? (minMs + maxMs) / 2 : maxMs;
+      long timeoutMs = leader != null && isPreferredSuccessor(leader) ? (minMs + maxMs) / 2 : maxMs;
       long silentMs = ((Timestamp) field(follower, "lastRpcTime")).elapsedTimeMs();
       if (leader == null) {
         // No leader is known, so an election may be in progress. Give its winner the extra time to
         // send its first message. After that, leave the next election to Ratis, whose random
         // timeouts keep two members from becoming candidates at the same time.
-        return silentMs < extraMs() ? hold(follower, minMs / 2) : minMs;
+        return silentMs < extraMs() ? blockElections(follower, minMs / 2) : minMs;
       }
       if (silentMs < timeoutMs) {
-        return hold(follower, timeoutMs - silentMs);
+        return blockElections(follower, timeoutMs - silentMs);
       }
       if (silentMs < timeoutMs + extraMs()
           && !RatisTransport.of(division).connections().isRefused(leader)) {
-        return hold(follower, MAX_OVERSLEEP_MS);
+        return blockElections(follower, MAX_OVERSLEEP_MS);
       }
       TimeDuration timeout = TimeDuration.valueOf(timeoutMs, TimeUnit.MILLISECONDS);
       if (Boolean.TRUE.equals(call(follower, "roleChangeChecking", timeout))) {
@@ -128,7 +128,7 @@ final class SilentLeaderTimer implements AutoCloseable {
    * Keeps Ratis from beginning an election until the next check. Returns {@code nextCheckMs}
    * unchanged.
    */
-  private long hold(Object follower, long nextCheckMs) {
+  private long blockElections(Object follower, long nextCheckMs) {
     held = (AtomicInteger) field(follower, "outstandingOp");
     held.incrementAndGet();
     return nextCheckMs;
@@ -141,7 +141,7 @@ final class SilentLeaderTimer implements AutoCloseable {
     }
   }
 
-  private boolean isNext(RaftPeerId leader) {
+  private boolean isPreferredSuccessor(RaftPeerId leader) {
     return division.getRaftConf().getCurrentPeers().stream()
         .filter(peer -> !peer.getId().equals(leader))
         .max(Comparator.comparingInt(RaftPeer::getPriority))

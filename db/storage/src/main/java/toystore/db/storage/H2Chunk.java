@@ -31,7 +31,7 @@ final class H2Chunk {
    * @param version the version of the chunk
    * @param position the byte offset at which the chunk begins, or {@link #UNKNOWN}
    */
-  record Place(long version, long position) {
+  record ChunkLocation(long version, long position) {
     static final long UNKNOWN = 0;
   }
 

@@ -55,7 +55,7 @@ final class H2CommitChoice {
    *     null if there is no such list
    * @throws DamagedFileException if the file has no usable commit
    */
-  SFChunk choose(H2Chunk.@Nullable Place listed) {
+  SFChunk choose(H2Chunk.@Nullable ChunkLocation listed) {
     SFChunk named = listed == null ? null : at(listed.position() / BLOCK_BYTES, listed.version());
     boolean isNewest = named != null;
     if (named == null) {
@@ -76,7 +76,7 @@ final class H2CommitChoice {
     // If the newest commit is incomplete, report damage instead of falling back to an older commit
     // that may be intact. After such a fallback, H2 would overwrite all later data, although
     // perhaps only one bit of them is damaged.
-    if (!liveChunks().allMatch(layout::isInPlace)
+    if (!liveChunks().allMatch(layout::isAtListedPosition)
         || (named != null && best.version < Math.min(named.version, maxVersion))) {
       throw new DamagedFileException("a part of the newest commit is missing or damaged");
     }
@@ -115,7 +115,7 @@ final class H2CommitChoice {
     // appends a chunk.
     long liveEnd =
         liveChunks()
-            .filter(layout::isInPlace)
+            .filter(layout::isAtListedPosition)
             .mapToLong(chunk -> chunk.block + chunk.len)
             .max()
             .orElse(HEADER_BLOCKS);
@@ -160,7 +160,8 @@ final class H2CommitChoice {
     for (SFChunk chunk : chain.reversed()) {
       if (chunk.version <= maxVersion && (best == null || isLater(chunk, best))) {
         List<SFChunk> chunks = chunksOf(chunk);
-        if (chunks.stream().anyMatch(other -> other.id != chunk.id && layout.isInPlace(other))) {
+        if (chunks.stream()
+            .anyMatch(other -> other.id != chunk.id && layout.isAtListedPosition(other))) {
           best = chunk;
           chunksOfBest = chunks;
           return true;

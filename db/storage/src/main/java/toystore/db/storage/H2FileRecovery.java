@@ -49,7 +49,9 @@ final class H2FileRecovery {
   static void beforeOpening(Path path) throws IOException {
     if (!StoredFiles.exists(path) || Files.size(path) == 0) {
       UnsyncedWrites.reset(
-          UnsyncedWrites.pathFor(path), 0, new H2Chunk.Place(0, H2Chunk.Place.UNKNOWN));
+          UnsyncedWrites.pathFor(path),
+          0,
+          new H2Chunk.ChunkLocation(0, H2Chunk.ChunkLocation.UNKNOWN));
       return;
     }
     try (UninterruptibleFile file = open(path)) {
@@ -71,9 +73,10 @@ final class H2FileRecovery {
   static void afterClosing(Path path) throws IOException {
     Path list = UnsyncedWrites.pathFor(path);
     try (UninterruptibleFile file = open(path)) {
-      H2Chunk.Place newest = lock(file) ? new H2FileRecovery(path, file).writeAgain() : null;
+      H2Chunk.ChunkLocation newest =
+          lock(file) ? new H2FileRecovery(path, file).writeAgain() : null;
       if (newest != null) {
-        file.write(H2Header.naming(file, newest.position()), 0);
+        file.write(H2Header.pointingTo(file, newest.position()), 0);
         file.force(true);
         Files.delete(list);
       }
@@ -103,7 +106,7 @@ final class H2FileRecovery {
     layout.markAsClosed();
   }
 
-  private void makeDurable(H2Chunk.Place chunk) throws IOException {
+  private void makeDurable(H2Chunk.ChunkLocation chunk) throws IOException {
     file.force(true);
     UnsyncedWrites.reset(list, H2Header.fileId(file), chunk);
   }
@@ -113,12 +116,12 @@ final class H2FileRecovery {
    *
    * @return the newest complete chunk, or null if no list of unsynced writes exists for this file
    */
-  private H2Chunk.@Nullable Place writeAgain() throws IOException {
+  private H2Chunk.@Nullable ChunkLocation writeAgain() throws IOException {
     UnsyncedWrites.Content unsynced = UnsyncedWrites.read(list);
     if (unsynced == null || !unsynced.belongsTo(H2Header.fileId(file))) {
       return null;
     }
-    H2Chunk.Place newest = unsynced.synced();
+    H2Chunk.ChunkLocation newest = unsynced.synced();
     for (UnsyncedWrites.Write write : unsynced.writes()) {
       if (!isIntact(write)) {
         LOG.log(
@@ -129,7 +132,7 @@ final class H2FileRecovery {
         break;
       }
       file.write(H2Chunk.read(file, write.position(), write.length()), write.position());
-      newest = new H2Chunk.Place(write.version(), write.position());
+      newest = new H2Chunk.ChunkLocation(write.version(), write.position());
     }
     return newest;
   }

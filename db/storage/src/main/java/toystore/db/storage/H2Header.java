@@ -30,7 +30,7 @@ final class H2Header {
    * store writes the header, it copies the field {@code version} into this field. H2 leaves this
    * field unchanged, so the two fields differ after H2 has written a later version.
    */
-  private static final String NAMED = "toystore";
+  private static final String STORE_VERSION = "toystore";
 
   private static final String CHECKSUM = ",fletcher:";
 
@@ -44,7 +44,7 @@ final class H2Header {
    * @param position where the chunk begins in the file
    * @throws DamagedFileException if the file has no header, or if no chunk begins at this position
    */
-  static ByteBuffer naming(UninterruptibleFile file, long position) throws IOException {
+  static ByteBuffer pointingTo(UninterruptibleFile file, long position) throws IOException {
     HashMap<String, String> header = new HashMap<>(read(file));
     ByteBuffer chunk = H2Chunk.read(file, position, H2Chunk.BLOCK_BYTES);
     if (H2Chunk.version(chunk) < 0) {
@@ -55,7 +55,7 @@ final class H2Header {
     header.put("block", Long.toHexString(position / H2Chunk.BLOCK_BYTES));
     header.put("chunk", named.get("chunk"));
     header.put("version", named.get("version"));
-    header.put(NAMED, named.get("version"));
+    header.put(STORE_VERSION, named.get("version"));
     StringBuilder text = DataUtils.appendMap(new StringBuilder(), header);
     byte[] content = text.toString().getBytes(ISO_8859_1);
     int checksum = DataUtils.getFletcher32(content, 0, content.length);
@@ -81,7 +81,7 @@ final class H2Header {
   static boolean showsOtherWriter(Path path) {
     try (UninterruptibleFile file = UninterruptibleFile.open(path, StandardOpenOption.READ)) {
       Map<String, String> header = read(file);
-      String named = header.get(NAMED);
+      String named = header.get(STORE_VERSION);
       return header.containsKey(CLEAN) && named != null && !named.equals(header.get("version"));
     } catch (IOException | DamagedFileException _) {
       // Either the file is new, or the caller's attempt to open it will report the failure.

@@ -28,7 +28,7 @@ import toystore.db.log.files.UninterruptibleFile;
  */
 final class H2Layout extends SingleFileStore {
   private final UninterruptibleFile file;
-  private final H2Chunk.@Nullable Place listed;
+  private final H2Chunk.@Nullable ChunkLocation listed;
   private final OverwrittenBytes overwritten;
   private final Map<String, String> header;
 
@@ -44,7 +44,9 @@ final class H2Layout extends SingleFileStore {
   private @Nullable IOException readFailure;
 
   private H2Layout(
-      UninterruptibleFile file, H2Chunk.@Nullable Place listed, OverwrittenBytes overwritten)
+      UninterruptibleFile file,
+      H2Chunk.@Nullable ChunkLocation listed,
+      OverwrittenBytes overwritten)
       throws IOException {
     // Turn off the page cache. Two candidates for the newest commit can have the same chunk id, and
     // the cache would mix up their pages.
@@ -64,7 +66,9 @@ final class H2Layout extends SingleFileStore {
    * @throws DamagedFileException if the file has no usable commit
    */
   static H2Layout read(
-      UninterruptibleFile file, H2Chunk.@Nullable Place listed, OverwrittenBytes overwritten)
+      UninterruptibleFile file,
+      H2Chunk.@Nullable ChunkLocation listed,
+      OverwrittenBytes overwritten)
       throws IOException {
     H2Layout layout = new H2Layout(file, listed, overwritten);
     boolean empty;
@@ -112,7 +116,7 @@ final class H2Layout extends SingleFileStore {
       if (isLive(chunk)) {
         continue;
       }
-      if (isInPlace(chunk)
+      if (isAtListedPosition(chunk)
           && freeSpace.isFree(chunk.block * BLOCK_BYTES, chunk.len * BLOCK_BYTES)) {
         markUsed(chunk.block * BLOCK_BYTES, chunk.len * BLOCK_BYTES);
       } else {
@@ -143,7 +147,7 @@ final class H2Layout extends SingleFileStore {
    * Returns whether the file really has the header and the footer of this chunk at the position
    * that the layout states.
    */
-  boolean isInPlace(SFChunk chunk) {
+  boolean isAtListedPosition(SFChunk chunk) {
     SFChunk found = chunkAt(chunk.block);
     // Compare the time too, because after a crash H2 can give the id of a lost chunk to a new
     // chunk.
@@ -168,9 +172,9 @@ final class H2Layout extends SingleFileStore {
     return footer == null ? null : chunkAt(footer.block);
   }
 
-  H2Chunk.Place newest() {
+  H2Chunk.ChunkLocation newest() {
     SFChunk chunk = Objects.requireNonNull(lastChunk);
-    return new H2Chunk.Place(chunk.version, chunk.block * BLOCK_BYTES);
+    return new H2Chunk.ChunkLocation(chunk.version, chunk.block * BLOCK_BYTES);
   }
 
   /**
@@ -195,7 +199,7 @@ final class H2Layout extends SingleFileStore {
    * the file.
    */
   void markAsClosed() throws IOException {
-    writeFully(null, 0, H2Header.naming(file, newest().position()));
+    writeFully(null, 0, H2Header.pointingTo(file, newest().position()));
     long end = getChunks().values().stream().mapToLong(c -> c.block + c.len).max().orElseThrow();
     truncate(end * BLOCK_BYTES);
     sync();

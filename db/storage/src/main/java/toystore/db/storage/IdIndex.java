@@ -200,7 +200,7 @@ public final class IdIndex<R> {
    * position {@code from}, in ascending order.
    */
   public List<R> find(Connection connection, UUID id, long from, int limit) throws SQLException {
-    long certain = committed;
+    long committedRows = committed;
     int hash = hash(id);
     List<R> found = new ArrayList<>();
     long next = from;
@@ -211,7 +211,7 @@ public final class IdIndex<R> {
       }
       for (long position : positions) {
         R row = rows.at(connection, position);
-        if (row == null && position >= certain) {
+        if (row == null && position >= committedRows) {
           return found;
         }
         if (row == null || hash(rows.idOf(row)) != hash) {
@@ -230,7 +230,7 @@ public final class IdIndex<R> {
    * Returns whether this row is the first result of a search for its id. This check rarely needs a
    * query.
    */
-  public boolean leadsTo(Connection connection, R row) throws SQLException {
+  public boolean isFirstMatch(Connection connection, R row) throws SQLException {
     UUID id = rows.idOf(row);
     List<Long> wanted = List.of(rows.positionOf(row));
     return chains.positions(hash(id), 0, 1).equals(wanted)

@@ -21,7 +21,7 @@ import toystore.db.log.files.UninterruptibleFile;
  */
 final class OverwrittenBytes {
   static final int KEPT = 16;
-  private static final int PIECE_BYTES = 1 << 20;
+  private static final int COPY_STEP_BYTES = 1 << 20;
 
   private final Path directory;
   private final String prefix;
@@ -47,8 +47,8 @@ final class OverwrittenBytes {
     Path path = directory.resolve(prefix + number + "-at-" + from);
     try (UninterruptibleFile copy =
         UninterruptibleFile.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-      for (long at = from; at < end; at += PIECE_BYTES) {
-        copy.write(H2Chunk.read(file, at, (int) Math.min(PIECE_BYTES, end - at)), at - from);
+      for (long at = from; at < end; at += COPY_STEP_BYTES) {
+        copy.write(H2Chunk.read(file, at, (int) Math.min(COPY_STEP_BYTES, end - at)), at - from);
       }
       copy.force(true);
     } catch (IOException e) {

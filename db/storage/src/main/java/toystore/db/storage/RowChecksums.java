@@ -36,11 +36,11 @@ public final class RowChecksums {
   private static final System.Logger LOG = System.getLogger(RowChecksums.class.getName());
 
   /** Identifies one block of a table. The number of a block is the row key divided by 512. */
-  public record Place(String table, long block) {
+  public record TableBlock(String table, long block) {
     /**
      * The starting point for a check of all tables, which sorts before every block of every table.
      */
-    public static final Place FIRST = new Place("", FIRST_BLOCK);
+    public static final TableBlock FIRST = new TableBlock("", FIRST_BLOCK);
   }
 
   static final int BLOCK_BITS = 9;
@@ -53,7 +53,7 @@ public final class RowChecksums {
    * The block number of a table's marker row in {@code row_checksums}. The marker row shows that
    * checksums are maintained for the table, even if the table is empty.
    */
-  private static final long KNOWN = Long.MIN_VALUE;
+  private static final long MARKER_BLOCK = Long.MIN_VALUE;
 
   /**
    * How many of the newest blocks of each table a starting node checks. The limit keeps the start
@@ -100,7 +100,7 @@ public final class RowChecksums {
           && !OWN_TABLES.contains(name)
           && !EXEMPT.equals(table.getComment())) {
         RowChanges changes = new RowChanges(table);
-        if (stored(transaction, name, KNOWN, 1).isEmpty()) {
+        if (stored(transaction, name, MARKER_BLOCK, 1).isEmpty()) {
           if (database.wasChangedElsewhere()) {
             LOG.log(
                 Level.WARNING,
@@ -108,7 +108,7 @@ public final class RowChecksums {
                     + " rows are taken as they are",
                 name.toLowerCase(Locale.ROOT));
           }
-          Sql.update(transaction, "INSERT INTO row_checksums VALUES (?, ?, 0)", name, KNOWN);
+          Sql.update(transaction, "INSERT INTO row_checksums VALUES (?, ?, 0)", name, MARKER_BLOCK);
           changes.write(transaction, computed(transaction, name, FIRST_BLOCK, LAST_BLOCK));
         }
         table.addConstraint(changes);
@@ -125,7 +125,7 @@ public final class RowChecksums {
    */
   public static boolean differs(Connection connection, String table) throws SQLException {
     return TableCopies.names(connection, "SHOW TABLES").contains("ROW_CHECKSUMS")
-        && !stored(connection, table, KNOWN, 1).isEmpty()
+        && !stored(connection, table, MARKER_BLOCK, 1).isEmpty()
         && compare(connection, table, FIRST_BLOCK, Integer.MAX_VALUE).isEmpty();
   }
 
@@ -136,9 +136,9 @@ public final class RowChecksums {
    */
   public void checkAtStart() {
     for (String table : tables) {
-      Place next =
+      TableBlock next =
           database.wasChangedElsewhere()
-              ? new Place(table, FIRST_BLOCK)
+              ? new TableBlock(table, FIRST_BLOCK)
               : newest(table, BLOCKS_AT_START);
       while (next != null && next.table().equals(table)) {
         next = check(next, 2 * BLOCKS_AT_START);
@@ -150,24 +150,24 @@ public final class RowChecksums {
    * Returns the block at which a check must begin in order to cover the newest {@code blocks}
    * blocks of a table.
    */
-  public Place newest(String table, int blocks) {
+  public TableBlock newest(String table, int blocks) {
     String sql =
         "SELECT block FROM row_checksums WHERE table_name = ?"
             + " ORDER BY table_name DESC, block DESC LIMIT 1 OFFSET ?";
     Sql.Reader<Long> after = rows -> rows.next() ? rows.getLong(1) + 1 : FIRST_BLOCK;
     long first = database.read(connection -> Sql.query(connection, sql, after, table, blocks));
-    return new Place(table, first);
+    return new TableBlock(table, first);
   }
 
   /**
    * Returns a random block at which the background check can begin. With a random beginning, a node
    * that restarts often still checks all blocks eventually.
    */
-  public Place anywhere() {
+  public TableBlock randomBlock() {
     String sql = "SELECT table_name, block FROM row_checksums ORDER BY RAND() LIMIT 1";
-    Sql.Reader<Place> place =
-        rows -> rows.next() ? new Place(rows.getString(1), rows.getLong(2)) : Place.FIRST;
-    return database.read(connection -> Sql.query(connection, sql, place));
+    Sql.Reader<TableBlock> blockReader =
+        rows -> rows.next() ? new TableBlock(rows.getString(1), rows.getLong(2)) : TableBlock.FIRST;
+    return database.read(connection -> Sql.query(connection, sql, blockReader));
   }
 
   /**
@@ -177,7 +177,7 @@ public final class RowChecksums {
    * @return the block at which the next call should continue, or null after the last table
    * @throws DamagedFileException if a row is missing, was added or was changed
    */
-  public @Nullable Place check(Place from, int blocks) {
+  public @Nullable TableBlock check(TableBlock from, int blocks) {
     String table = tables.ceiling(from.table());
     if (table == null) {
       return null;
@@ -201,10 +201,10 @@ public final class RowChecksums {
                     + name
                     + " do not match their checksum: the file is damaged"));
     if (last < LAST_BLOCK) {
-      return new Place(table, last + 1);
+      return new TableBlock(table, last + 1);
     }
     String next = tables.higher(table);
-    return next == null ? null : new Place(next, FIRST_BLOCK);
+    return next == null ? null : new TableBlock(next, FIRST_BLOCK);
   }
 
   /**

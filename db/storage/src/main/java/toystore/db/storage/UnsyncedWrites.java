@@ -58,7 +58,7 @@ final class UnsyncedWrites implements Closeable {
    * @param synced the newest chunk of the H2 file at its last sync
    * @param writes all writes since that sync, in order
    */
-  record Content(long generation, long fileId, H2Chunk.Place synced, List<Write> writes) {
+  record Content(long generation, long fileId, H2Chunk.ChunkLocation synced, List<Write> writes) {
     /**
      * Returns whether this list belongs to the H2 file with the given id. It may instead belong to
      * an earlier H2 file that has since been replaced.
@@ -70,10 +70,10 @@ final class UnsyncedWrites implements Closeable {
 
   private final UninterruptibleFile file;
   private long generation;
-  private H2Chunk.Place newest;
+  private H2Chunk.ChunkLocation newest;
   private long end = HEADER_BYTES;
 
-  private UnsyncedWrites(UninterruptibleFile file, long generation, H2Chunk.Place newest) {
+  private UnsyncedWrites(UninterruptibleFile file, long generation, H2Chunk.ChunkLocation newest) {
     this.file = file;
     this.generation = generation;
     this.newest = newest;
@@ -86,11 +86,11 @@ final class UnsyncedWrites implements Closeable {
   }
 
   /** Creates an empty list at this path, replacing any existing list, and makes it durable. */
-  static void reset(Path path, long fileId, H2Chunk.Place synced) throws IOException {
+  static void reset(Path path, long fileId, H2Chunk.ChunkLocation synced) throws IOException {
     DurableFiles.replace(path, header(0, fileId, synced).array());
   }
 
-  private static ByteBuffer header(long generation, long fileId, H2Chunk.Place synced) {
+  private static ByteBuffer header(long generation, long fileId, H2Chunk.ChunkLocation synced) {
     ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
     header.put(MAGIC).putLong(generation).putLong(fileId);
     header.putLong(synced.version()).putLong(synced.position());
@@ -114,8 +114,9 @@ final class UnsyncedWrites implements Closeable {
     bytes.position(MAGIC.length);
     long generation = bytes.getLong();
     long fileId = bytes.getLong();
-    H2Chunk.Place synced =
-        new H2Chunk.Place(bytes.getLong(), firstFormat ? H2Chunk.Place.UNKNOWN : bytes.getLong());
+    H2Chunk.ChunkLocation synced =
+        new H2Chunk.ChunkLocation(
+            bytes.getLong(), firstFormat ? H2Chunk.ChunkLocation.UNKNOWN : bytes.getLong());
     List<Write> writes = new ArrayList<>();
     for (int at = headerBytes; isWhole(bytes, at, Write.BYTES, generation); at += Write.BYTES) {
       ByteBuffer next = bytes.slice(at, Write.BYTES);
@@ -163,7 +164,7 @@ final class UnsyncedWrites implements Closeable {
   void add(long position, ByteBuffer bytes) throws IOException {
     long version = H2Chunk.version(bytes);
     if (version > newest.version()) {
-      newest = new H2Chunk.Place(version, position);
+      newest = new H2Chunk.ChunkLocation(version, position);
     }
     ByteBuffer write = ByteBuffer.allocate(Write.BYTES);
     write.putLong(position).putInt(bytes.remaining()).putInt(checksum(bytes));

@@ -51,7 +51,7 @@ public final class WriteBehind<C> {
    */
   public record FlushPolicy(Duration interval, int batchSize, int maxPending) {}
 
-  private static final double MIN_SHARE = 0.7;
+  private static final double MIN_FRACTION = 0.7;
 
   private final Database database;
   private final Sink<C> sink;
@@ -80,7 +80,7 @@ public final class WriteBehind<C> {
    * the same time. If all replicas were busy with writing and garbage collection at once, no
    * majority would be free to accept new entries.
    */
-  private double share = 1;
+  private double fraction = 1;
 
   private volatile LogPosition persisted;
 
@@ -115,11 +115,11 @@ public final class WriteBehind<C> {
       throwIfFailed();
       add(changes);
       last = position;
-      if (pendingWeight >= policy.batchSize() * share) {
+      if (pendingWeight >= policy.batchSize() * fraction) {
         flushNow();
       } else if (!flushScheduled) {
         flushScheduled = true;
-        long delayMs = (long) (policy.interval().toMillis() * share);
+        long delayMs = (long) (policy.interval().toMillis() * fraction);
         long flushesBefore = flushes;
         database
             .writer()
@@ -176,7 +176,7 @@ public final class WriteBehind<C> {
       flushes++;
       flushScheduled = false;
       immediateFlushQueued = false;
-      share = ThreadLocalRandom.current().nextDouble(MIN_SHARE, 1);
+      fraction = ThreadLocalRandom.current().nextDouble(MIN_FRACTION, 1);
       changes = pending;
       position = last;
       installedPosition = installed;

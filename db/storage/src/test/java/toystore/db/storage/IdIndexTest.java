@@ -146,7 +146,7 @@ class IdIndexTest {
   }
 
   private boolean leadsTo(Row row) {
-    return database.read(connection -> index.leadsTo(connection, row));
+    return database.read(connection -> index.isFirstMatch(connection, row));
   }
 
   private void assertFindsLikeTheModel(UUID id) {

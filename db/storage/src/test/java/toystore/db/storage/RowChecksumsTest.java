@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import toystore.db.storage.RowChecksums.Place;
+import toystore.db.storage.RowChecksums.TableBlock;
 import toystore.tests.support.disk.ChangedRows;
 import toystore.tests.support.random.Seeds;
 
@@ -40,7 +40,7 @@ class RowChecksumsTest {
   }
 
   private static void checkAll(RowChecksums checksums) {
-    Place next = Place.FIRST;
+    TableBlock next = TableBlock.FIRST;
     while (next != null) {
       next = checksums.check(next, 3);
     }

@@ -23,7 +23,7 @@ import toystore.internal.message.RehearsalCue;
 import toystore.internal.message.RehearsalState;
 import toystore.internal.time.Deadline;
 import toystore.node.Node;
-import toystore.node.Understudy;
+import toystore.node.RehearsalCopy;
 import toystore.node.http.NodeRoutes;
 import toystore.node.metrics.Meters;
 import toystore.node.rpc.LeaderClient;
@@ -51,9 +51,10 @@ public final class Rehearsal implements AutoCloseable {
    * The time between the end of a rehearsal and the opening of the sale. In this time, the
    * temporary copies of the nodes stop and the JIT compilers finish their work.
    */
-  private static final Duration INTERVAL = Duration.ofSeconds(5);
+  private static final Duration MARGIN_BEFORE_OPENING = Duration.ofSeconds(5);
 
-  private static final Duration LONGEST_WITH_PAUSES = Understudy.LONGEST.minus(INTERVAL);
+  private static final Duration LONGEST_WITH_PAUSES =
+      RehearsalCopy.LONGEST.minus(MARGIN_BEFORE_OPENING);
 
   /**
    * The start of the range from which a rehearsal picks its base port. It lies above the ephemeral
@@ -64,7 +65,7 @@ public final class Rehearsal implements AutoCloseable {
   private static final int PORT_BASES = 4_000;
 
   private final Node node;
-  private final Understudy understudy;
+  private final RehearsalCopy rehearsalCopy;
   private final NodeCaller caller;
   private final LeaderClient catalog;
   private final RehearsalWatch.Own own;
@@ -78,21 +79,22 @@ public final class Rehearsal implements AutoCloseable {
    * It is set before the final check of the other front ends. So if two front ends claim at once,
    * at least one of them sees the other's claim and backs off.
    */
-  private volatile boolean hasTurn;
+  private volatile boolean claimsRehearsal;
 
   /**
    * Creates an instance whose thread does not run yet.
    *
    * @param ready returns whether the front end can serve purchases
    */
-  public Rehearsal(Node node, Understudy understudy, NodeCaller caller, BooleanSupplier ready) {
+  public Rehearsal(
+      Node node, RehearsalCopy rehearsalCopy, NodeCaller caller, BooleanSupplier ready) {
     this.node = node;
-    this.understudy = understudy;
+    this.rehearsalCopy = rehearsalCopy;
     this.caller = caller;
 
     this.catalog = LeaderClient.of(caller, node::config, Role.CATALOG, LeaderObserver.NONE);
     this.own =
-        new RehearsalWatch.Own(node.self(), understudy::answer, ready, Patience.ofThisMachine());
+        new RehearsalWatch.Own(node.self(), rehearsalCopy::answer, ready, Patience.ofThisMachine());
     boolean automatic = node.config().catalog().rehearseBefore().compareTo(SHORTEST) >= 0;
     this.agenda = new RehearsalAgenda(node.name(), automatic, System::nanoTime);
     this.thread = Daemons.platform("rehearsal", this::run);
@@ -103,12 +105,12 @@ public final class Rehearsal implements AutoCloseable {
     routes
         .serve(NodeCalls.CHECK_REHEARSAL, this::answer)
         .serve(NodeCalls.REHEARSAL, _ -> agenda.state())
-        .serve(NodeCalls.REHEARSE, this::obey);
+        .serve(NodeCalls.REHEARSE, this::startOrStop);
     Meters.gauge(
         node.metrics(),
         "toystore.rehearsing",
         "1 while a rehearsal runs or pauses, otherwise 0.",
-        () -> agenda.state().phase().hasCopies() ? 1 : 0);
+        () -> agenda.state().phase().hasThrowawayStore() ? 1 : 0);
     Meters.counterOf(
         node.metrics(),
         "toystore.rehearsal.requests",
@@ -120,12 +122,15 @@ public final class Rehearsal implements AutoCloseable {
   }
 
   private RehearsalCheck.Answer answer(RehearsalCheck check) {
-    RehearsalCheck.Answer asNode = understudy.answer(check);
+    RehearsalCheck.Answer asNode = rehearsalCopy.answer(check);
     return new RehearsalCheck.Answer(
-        asNode.serves(), asNode.lacksHeap(), asNode.rehearses() || hasTurn, agenda.isAutomatic());
+        asNode.serves(),
+        asNode.lacksHeap(),
+        asNode.rehearses() || claimsRehearsal,
+        agenda.isAutomatic());
   }
 
-  private RehearsalState obey(NodeCalls.Rehearse request) {
+  private RehearsalState startOrStop(NodeCalls.Rehearse request) {
     long longest = RehearsalState.LONGEST.toSeconds();
     long seconds = requireNonNullElse(request.seconds(), longest);
     if (seconds > longest) {
@@ -187,7 +192,7 @@ public final class Rehearsal implements AutoCloseable {
     try {
       Objection objection = watch.lookForCalm();
       if (objection == null) {
-        hasTurn = true;
+        claimsRehearsal = true;
         objection = watch.now();
       }
       if (objection == null) {
@@ -197,7 +202,7 @@ public final class Rehearsal implements AutoCloseable {
         agenda.postpone(objection);
       }
     } finally {
-      hasTurn = false;
+      claimsRehearsal = false;
     }
   }
 
@@ -212,7 +217,7 @@ public final class Rehearsal implements AutoCloseable {
     if (opening == null) {
       return Objection.occupied("the catalog does not answer");
     }
-    Objection tooLate = judge(opening, demanded == null, INTERVAL.multipliedBy(2));
+    Objection tooLate = judge(opening, demanded == null, MARGIN_BEFORE_OPENING.multipliedBy(2));
     if (tooLate != null) {
       return tooLate;
     }
@@ -223,14 +228,15 @@ public final class Rehearsal implements AutoCloseable {
       return null;
     }
     RehearsalRun run = new RehearsalRun(node.name(), length, available, System::nanoTime);
-    RehearsalCue cue = new RehearsalCue(node.name(), portBase, available.plus(INTERVAL).toMillis());
+    RehearsalCue cue =
+        new RehearsalCue(node.name(), portBase, available.plus(MARGIN_BEFORE_OPENING).toMillis());
     try (ThrowawaySale sale =
         new ThrowawaySale(
             config,
             cue,
             caller,
-            understudy,
-            buyer -> run.allows(buyer) && !understudy.hasRealRequests())) {
+            rehearsalCopy,
+            buyer -> run.allows(buyer) && !rehearsalCopy.hasRealRequests())) {
       Deadline nextQuestion = Deadline.in(POLL.dividedBy(2));
       Objection objection = null;
       while (agenda.report(run.after(objection, sale))) {
@@ -266,7 +272,7 @@ public final class Rehearsal implements AutoCloseable {
     if (opening.isZero()) {
       return LONGEST_WITH_PAUSES;
     }
-    Duration all = opening.minus(INTERVAL);
+    Duration all = opening.minus(MARGIN_BEFORE_OPENING);
     Duration share = Collections.max(List.of(all.dividedBy(1L + waitingFrontEnds), SHORTEST));
     return Collections.min(List.of(share, all, LONGEST_WITH_PAUSES));
   }

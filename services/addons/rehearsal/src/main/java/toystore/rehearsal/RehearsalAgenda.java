@@ -94,7 +94,7 @@ final class RehearsalAgenda {
    * or paused, because that rehearsal satisfies the request.
    */
   synchronized void demand(Duration length) {
-    if (state.phase().hasCopies()) {
+    if (state.phase().hasThrowawayStore()) {
       return;
     }
     if (attempts >= ALL_ATTEMPTS) {
@@ -113,7 +113,7 @@ final class RehearsalAgenda {
    */
   synchronized void stop() {
     automatic &= !state.phase().isUnderWay();
-    if (state.phase().hasCopies()) {
+    if (state.phase().hasThrowawayStore()) {
       stopping = true;
     } else if (state.phase() == Phase.WAITING) {
       end(RehearsalState.of(node, Phase.GIVEN_UP, STOPPED));
@@ -178,7 +178,7 @@ final class RehearsalAgenda {
   /** Records the progress of the rehearsal, and returns whether it should continue. */
   synchronized boolean report(RehearsalState now) {
     requests += now.requests() - state.requests();
-    if (!now.phase().hasCopies()) {
+    if (!now.phase().hasThrowawayStore()) {
       // The JVM keeps its compiled code, so after one complete rehearsal no automatic rehearsal is
       // needed. A shortened rehearsal that an operator has requested is not enough.
       boolean whole = demanded == null || demanded.equals(RehearsalState.LONGEST);
@@ -195,7 +195,7 @@ final class RehearsalAgenda {
         LOG.log(Level.INFO, now.sentence());
       }
     }
-    return state.phase().hasCopies();
+    return state.phase().hasThrowawayStore();
   }
 
   private void end(RehearsalState last) {

@@ -27,7 +27,7 @@ final class RehearsalPace {
   private volatile long permittedUntil;
   private long checkedAt;
   private long clearAt;
-  private long playedNanos;
+  private long activeNanos;
 
   /**
    * Creates an instance that allows no buyer until the first check.
@@ -48,7 +48,7 @@ final class RehearsalPace {
    */
   void checked(@Nullable Objection objection) {
     long now = clock.getAsLong();
-    playedNanos += Math.clamp(permittedUntil - checkedAt, 0, now - checkedAt);
+    activeNanos += Math.clamp(permittedUntil - checkedAt, 0, now - checkedAt);
     checkedAt = now;
     if (objection == null) {
       buyers = Math.min(BUYERS, buyers + 1);
@@ -68,8 +68,8 @@ final class RehearsalPace {
   }
 
   /** Returns how long the rehearsal has run, excluding pauses. */
-  Duration played() {
-    return Duration.ofNanos(playedNanos);
+  Duration activeTime() {
+    return Duration.ofNanos(activeNanos);
   }
 
   /**

@@ -83,12 +83,14 @@ final class RehearsalRun {
       }
     }
     boolean timeIsUp = clock.getAsLong() - begunAt >= available.toNanos();
-    if (!timeIsUp && pace.played().compareTo(length) < 0 && sale.requests() < MOST_REQUESTS) {
+    if (!timeIsUp && pace.activeTime().compareTo(length) < 0 && sale.requests() < MOST_REQUESTS) {
       return objection == null
           ? state(Phase.RUNNING, null, sale)
           : state(Phase.PAUSED, lastReason, sale);
     }
-    if (timeIsUp && pace.played().compareTo(available.dividedBy(3)) < 0 && !lastReason.isEmpty()) {
+    if (timeIsUp
+        && pace.activeTime().compareTo(available.dividedBy(3)) < 0
+        && !lastReason.isEmpty()) {
       return state(Phase.GIVEN_UP, lastReason, sale);
     }
     return sale.requests() == 0
@@ -97,6 +99,6 @@ final class RehearsalRun {
   }
 
   private RehearsalState state(Phase phase, @Nullable String reason, Sale sale) {
-    return new RehearsalState(node, phase, reason, sale.requests(), pace.played().toSeconds());
+    return new RehearsalState(node, phase, reason, sale.requests(), pace.activeTime().toSeconds());
   }
 }

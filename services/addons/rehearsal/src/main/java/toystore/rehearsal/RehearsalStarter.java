@@ -3,7 +3,7 @@ package toystore.rehearsal;
 import java.util.function.BooleanSupplier;
 import toystore.frontend.addon.RehearsalAddOn;
 import toystore.node.Node;
-import toystore.node.Understudy;
+import toystore.node.RehearsalCopy;
 import toystore.node.http.NodeRoutes;
 import toystore.runtime.call.NodeCaller;
 
@@ -14,9 +14,9 @@ import toystore.runtime.call.NodeCaller;
 public final class RehearsalStarter implements RehearsalAddOn {
   @Override
   public void start(Node node, NodeCaller caller, BooleanSupplier ready, NodeRoutes routes) {
-    Understudy understudy = node.understudy();
-    if (understudy != null) {
-      node.onStop("rehearsal", new Rehearsal(node, understudy, caller, ready).start(routes));
+    RehearsalCopy rehearsalCopy = node.rehearsalCopy();
+    if (rehearsalCopy != null) {
+      node.onStop("rehearsal", new Rehearsal(node, rehearsalCopy, caller, ready).start(routes));
     }
   }
 }

@@ -12,7 +12,7 @@ import toystore.frontend.token.ClientTokens;
 import toystore.internal.http.ApiException;
 import toystore.internal.message.RehearsalCue;
 import toystore.internal.text.FailureText;
-import toystore.node.Understudy;
+import toystore.node.RehearsalCopy;
 import toystore.rehearsal.crowd.Crowd;
 import toystore.runtime.authority.TokenRole;
 import toystore.runtime.call.NodeCaller;
@@ -24,7 +24,7 @@ import toystore.settings.Topology;
 
 /**
  * Runs the simulated sale of a rehearsal, which warms up the JVMs. It starts a temporary copy of
- * the node ({@link Understudy}) in this front end and in each replica on the same host. A {@link
+ * the node ({@link RehearsalCopy}) in this front end and in each replica on the same host. A {@link
  * Crowd} of simulated buyers then buys from these copies until the sale is closed. Each step waits
  * while the rehearsal is paused.
  */
@@ -39,11 +39,11 @@ final class ThrowawaySale implements RehearsalRun.Sale {
    */
   private static final Duration BETWEEN_STARTS = Duration.ofMillis(300);
 
-  private final StoreConfig stage;
+  private final StoreConfig copyConfig;
   private final RehearsalCue cue;
   private final List<String> replicas;
   private final NodeCaller caller;
-  private final Understudy understudy;
+  private final RehearsalCopy rehearsalCopy;
   private final IntPredicate permitted;
   private final Thread thread;
   private volatile @Nullable Crowd crowd;
@@ -61,14 +61,17 @@ final class ThrowawaySale implements RehearsalRun.Sale {
       StoreConfig real,
       RehearsalCue cue,
       NodeCaller caller,
-      Understudy understudy,
+      RehearsalCopy rehearsalCopy,
       IntPredicate permitted) {
-    this.stage = real.forRehearsal(cue.frontEnd(), cue.portBase());
+    this.copyConfig = real.forRehearsal(cue.frontEnd(), cue.portBase());
     this.cue = cue;
     this.replicas =
-        stage.nodes().stream().filter(node -> node.role() != Role.FRONTEND).map(real::url).toList();
+        copyConfig.nodes().stream()
+            .filter(node -> node.role() != Role.FRONTEND)
+            .map(real::url)
+            .toList();
     this.caller = caller;
-    this.understudy = understudy;
+    this.rehearsalCopy = rehearsalCopy;
     this.permitted = permitted;
     this.thread = Thread.ofPlatform().daemon().name("rehearsal-sale").start(this::run);
   }
@@ -76,7 +79,7 @@ final class ThrowawaySale implements RehearsalRun.Sale {
   private void run() {
     try {
       requireFreePorts();
-      play();
+      startCopiesAndBuy();
     } catch (IOException | ApiException e) {
       failure = FailureText.reason(e);
     } catch (InterruptedException _) {
@@ -84,39 +87,39 @@ final class ThrowawaySale implements RehearsalRun.Sale {
     } finally {
       // Tell all nodes to stop their copies. Only this thread sends the start and stop messages, so
       // no start can be sent after the stop.
-      var _ = understudy.follow(cue.end());
+      var _ = rehearsalCopy.applyCue(cue.end());
       for (String replica : replicas) {
         var _ = caller.askLater(replica, NodeCalls.CUE_REHEARSAL.with(cue.end()), TIMEOUT);
       }
     }
   }
 
-  private void play() throws IOException, InterruptedException {
+  private void startCopiesAndBuy() throws IOException, InterruptedException {
     for (String replica : replicas) {
-      if (!awaitTurn(0)) {
+      if (!awaitPermission(0)) {
         return;
       }
       var start = NodeCalls.CUE_REHEARSAL.with(cue);
       var _ = start.answerIn(caller.exchange(replica, start, TIMEOUT, SilentNodePolicy.NONE));
       Thread.sleep(BETWEEN_STARTS);
     }
-    if (!awaitTurn(0)) {
+    if (!awaitPermission(0)) {
       return;
     }
     String token =
-        stage.security().encrypted()
-            ? ClientTokens.fileIn(understudy.createDirectory())
+        copyConfig.security().encrypted()
+            ? ClientTokens.fileIn(rehearsalCopy.createDirectory())
                 .add("rehearsal", TokenRole.OPERATE, Instant.now().toString())
             : null;
-    var _ = understudy.follow(cue);
-    Crowd buyers = new Crowd(stage.url(stage.node(cue.frontEnd())), token);
+    var _ = rehearsalCopy.applyCue(cue);
+    Crowd buyers = new Crowd(copyConfig.url(copyConfig.node(cue.frontEnd())), token);
     crowd = buyers;
-    if (buyers.addProducts(this::awaitTurn)) {
-      buyers.buy(RehearsalPace.BUYERS, BUYERS_PAUSE, this::awaitTurn);
+    if (buyers.addProducts(this::awaitPermission)) {
+      buyers.buy(RehearsalPace.BUYERS, BUYERS_PAUSE, this::awaitPermission);
     }
   }
 
-  private boolean awaitTurn(int buyer) throws InterruptedException {
+  private boolean awaitPermission(int buyer) throws InterruptedException {
     while (!closed && !permitted.test(buyer)) {
       Thread.sleep(PERMISSION_POLL);
     }
@@ -128,9 +131,10 @@ final class ThrowawaySale implements RehearsalRun.Sale {
    * unrelated program that listens on that port.
    */
   private void requireFreePorts() throws IOException {
-    for (Topology.Node each : stage.nodes()) {
+    for (Topology.Node each : copyConfig.nodes()) {
       for (int port :
-          List.of(stage.httpPort(each), stage.raftPort(each), stage.observePort(each))) {
+          List.of(
+              copyConfig.httpPort(each), copyConfig.raftPort(each), copyConfig.observePort(each))) {
         new ServerSocket(port, 1, InetAddress.getByName(each.host())).close();
       }
     }

@@ -40,7 +40,7 @@ class RehearsalRunTest {
   private RehearsalState checks(int count, @Nullable Objection objection) {
     now += RehearsalWatch.INTERVAL.toNanos();
     RehearsalState state = run.after(objection, sale);
-    return count == 1 || !state.phase().hasCopies() ? state : checks(count - 1, objection);
+    return count == 1 || !state.phase().hasThrowawayStore() ? state : checks(count - 1, objection);
   }
 
   private long buyers() {
@@ -102,8 +102,8 @@ class RehearsalRunTest {
   private RehearsalState beside(int clearChecks) {
     while (true) {
       RehearsalState state = checks(10 - clearChecks, BUYERS);
-      state = state.phase().hasCopies() ? checks(clearChecks, null) : state;
-      if (!state.phase().hasCopies()) {
+      state = state.phase().hasThrowawayStore() ? checks(clearChecks, null) : state;
+      if (!state.phase().hasThrowawayStore()) {
         return state;
       }
     }

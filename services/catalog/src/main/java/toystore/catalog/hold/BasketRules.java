@@ -108,7 +108,7 @@ public final class BasketRules {
       return new Verdict(null, List.of());
     }
     Demand demand = basket.demand(inventory::product);
-    if (!demand.shares().isEmpty() && !room.admits(PoolShare.bytes(demand.shares()))) {
+    if (!demand.shares().isEmpty() && !room.tryAdd(PoolShare.bytes(demand.shares()))) {
       return new Verdict(denied(new CheckoutAnswer.NoRoom()), List.of());
     }
     return new Verdict(
@@ -175,7 +175,7 @@ public final class BasketRules {
             .anyMatch(row -> row != null && row.needsBasket())) {
       return LEVEL_TOO_LOW;
     }
-    CheckoutAnswer problem = demand.problem() != null ? demand.problem() : demand.outOfTime();
+    CheckoutAnswer problem = demand.problem() != null ? demand.problem() : demand.saleTimeRefusal();
     if (problem != null) {
       return denied(problem);
     }
@@ -274,7 +274,7 @@ public final class BasketRules {
         // its mark as called off, because the new orders need a new call-off.
         pool = pool.withSetup(Setups.calledOff(pool.saleSetup(), null, 0));
       }
-      if (settleLacks(inventory, move, lines + i)) {
+      if (settleOrReportMissing(inventory, move, lines + i)) {
         pool = pool.holdLate(units, 0, true);
       }
       inventory.put(pool.move(move.way(), units), false);
@@ -284,9 +284,9 @@ public final class BasketRules {
       int units = move.moved(line.name(), line.quantity());
       ProductRow before = HoldRules.productOrNew(inventory, line.name(), line.unitPriceCents());
       ProductRow product = before;
-      if (settleLacks(inventory, move, i)) {
+      if (settleOrReportMissing(inventory, move, i)) {
         product =
-            adopt(
+            withRecordedPools(
                 inventory,
                 before.holdLate(units, line.productVersion(), true),
                 PoolShare.usesOf(move.shares(), i));
@@ -309,7 +309,8 @@ public final class BasketRules {
    * @return true if the move needs this hold but the hold is not open. This happens only in a
    *     catalog with outdated files
    */
-  private static boolean settleLacks(HoldRules.Inventory inventory, StockMove move, int index) {
+  private static boolean settleOrReportMissing(
+      HoldRules.Inventory inventory, StockMove move, int index) {
     if (move.way().taken() <= 0) {
       return false;
     }
@@ -329,7 +330,7 @@ public final class BasketRules {
    * <p>A move without pools leaves the product's pools unchanged, because its hold may have been
    * made before the product joined them.
    */
-  private static ProductRow adopt(
+  private static ProductRow withRecordedPools(
       HoldRules.Inventory inventory, ProductRow product, List<PoolUse> uses) {
     return uses.isEmpty() || Set.copyOf(uses).equals(Set.copyOf(product.saleSetup().uses()))
         ? product

@@ -55,7 +55,7 @@ public final class PoolIndex {
     }
     byChange.put(changes, row);
     if (row.pool()) {
-      pools.put(row.place(), row);
+      pools.put(row.listingPosition(), row);
       // Most changes are sales, which need no work on the indexes.
       if (before == null || !before.saleSetup().described().equals(row.saleSetup().described())) {
         move(shares, row, evening(before), evening(row));
@@ -74,9 +74,9 @@ public final class PoolIndex {
       ProductRow row,
       Stream<String> from,
       Stream<String> to) {
-    from.forEach(pool -> requireNonNull(index.get(pool)).remove(row.place()));
-    to.forEach(
-        pool -> index.computeIfAbsent(pool, _ -> new TreeMap<>()).put(row.place(), row.name()));
+    from.forEach(pool -> requireNonNull(index.get(pool)).remove(row.listingPosition()));
+    to.forEach(pool ->
+        index.computeIfAbsent(pool, _ -> new TreeMap<>()).put(row.listingPosition(), row.name()));
   }
 
   private static Stream<String> evening(@Nullable ProductRow pool) {
@@ -100,10 +100,10 @@ public final class PoolIndex {
    * Returns the names of the products that use a pool and are not retired, in listing order,
    * beginning after the given listing position.
    */
-  public Stream<String> usersAfter(String pool, int place) {
+  public Stream<String> usersAfter(String pool, int position) {
     return users
         .getOrDefault(pool, Collections.emptyNavigableMap())
-        .tailMap(place, false)
+        .tailMap(position, false)
         .values()
         .stream();
   }
@@ -116,8 +116,8 @@ public final class PoolIndex {
    * Returns at most {@code limit} pools that are not retired, in listing order, beginning after the
    * given listing position.
    */
-  public List<ProductRow> poolsAfter(int place, int limit) {
-    return pools.tailMap(place, false).values().stream()
+  public List<ProductRow> poolsAfter(int position, int limit) {
+    return pools.tailMap(position, false).values().stream()
         .filter(pool -> !pool.retired())
         .limit(limit)
         .toList();
@@ -139,7 +139,7 @@ public final class PoolIndex {
     ByteBudget budget = new ByteBudget();
     List<Stock> rows = new ArrayList<>();
     for (Map.Entry<Long, ProductRow> next : byChange.tailMap(last, false).entrySet()) {
-      if (!budget.admits(bytes(next.getValue()))) {
+      if (!budget.tryAdd(bytes(next.getValue()))) {
         return new PoolChanges.Page(epoch, last, false, rows, List.of());
       }
       rows.add(next.getValue().stock());

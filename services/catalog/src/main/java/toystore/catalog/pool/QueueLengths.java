@@ -21,7 +21,7 @@ import toystore.replica.LeadershipListener;
  */
 public final class QueueLengths implements LeadershipListener {
   private final Duration patience;
-  private volatile CountDownLatch told = new CountDownLatch(1);
+  private volatile CountDownLatch firstReport = new CountDownLatch(1);
   private volatile Map<String, Integer> lengths = Map.of();
 
   /**
@@ -36,23 +36,23 @@ public final class QueueLengths implements LeadershipListener {
 
   @Override
   public void leadershipEnded() {
-    told = new CountDownLatch(1);
+    firstReport = new CountDownLatch(1);
   }
 
   /** Replaces all lengths with those of a new report. A queue that the report omits is empty. */
-  public void tell(List<PoolChanges.Length> all) {
+  public void update(List<PoolChanges.Length> all) {
     lengths =
         all.stream()
             .collect(
                 Collectors.toMap(
                     PoolChanges.Length::pool, PoolChanges.Length::waiting, Integer::sum));
-    told.countDown();
+    firstReport.countDown();
   }
 
   /** Returns the pools as clients see them, each with the length of its queue. */
   public List<Pool> views(List<ProductRow> pools) throws InterruptedException {
     if (pools.stream().anyMatch(pool -> pool.saleSetup().queue())) {
-      var _ = told.await(patience.toMillis(), TimeUnit.MILLISECONDS);
+      var _ = firstReport.await(patience.toMillis(), TimeUnit.MILLISECONDS);
     }
     Map<String, Integer> waiting = lengths;
     return pools.stream().map(pool -> view(pool, waiting.getOrDefault(pool.name(), 0))).toList();

@@ -79,7 +79,7 @@ public final class SetupRules {
    * Returns a problem if a change gives a pool a field that only products have, gives a product a
    * field that only pools have, or has an invalid list of pools. Otherwise returns null.
    */
-  public static @Nullable ApiProblem misfit(boolean pool, ProductChanges.Change change) {
+  public static @Nullable ApiProblem fieldProblem(boolean pool, ProductChanges.Change change) {
     SetupChange setup = requireNonNullElse(change.terms(), SetupChange.NONE);
     String misplaced =
         SetupField.givenIn(setup).keySet().stream()
@@ -237,7 +237,7 @@ public final class SetupRules {
 
   private Stream<ProductRow> users(String pool, Collection<String> changedNames) {
     return rows(products.shared().usersAfter(pool, -1), changedNames)
-        .filter(row -> !row.retired() && UsesChange.places(row.saleSetup().uses(), pool) > 0);
+        .filter(row -> !row.retired() && UsesChange.unitsOfPool(row.saleSetup().uses(), pool) > 0);
   }
 
   private Stream<ProductRow> shares(String evening, Collection<String> changedNames) {

@@ -22,7 +22,7 @@ import toystore.protocol.api.PoolUse;
 public final class DatedRows {
   private static final Comparator<ProductRow> EARLIEST_FIRST =
       Comparator.<ProductRow>comparingLong(row -> requireNonNull(startOf(row)))
-          .thenComparingInt(ProductRow::place);
+          .thenComparingInt(ProductRow::listingPosition);
 
   private static final DateTimeFormatter BEGINNING =
       DateTimeFormatter.ofPattern("EEE d MMM yyyy, HH:mm", Locale.UK);
@@ -108,7 +108,7 @@ public final class DatedRows {
   List<ProductRow> tickets(List<ProductRow> selected, int after, int limit) {
     List<ProductRow> sorted =
         selected.stream().sorted(Comparator.comparingLong(this::rankOf)).toList();
-    int last = sorted.stream().map(ProductRow::place).toList().indexOf(after);
+    int last = sorted.stream().map(ProductRow::listingPosition).toList().indexOf(after);
     if (after >= 0 && last < 0) {
       throw ApiException.badRequest(
           "after must name a product of this list; begin again without it");

@@ -171,7 +171,7 @@ public record ProductRow(
    * Returns the position in listings that the product has, or had before it was retired. Unlike
    * {@code position}, it is never negative.
    */
-  public int place() {
+  public int listingPosition() {
     return retired() ? -1 - position : position;
   }
 
@@ -182,24 +182,24 @@ public record ProductRow(
   }
 
   public ProductRow withPrice(long newPriceCents) {
-    return at(name, position, newPriceCents, version + 1, shortfall);
+    return copyWith(name, position, newPriceCents, version + 1, shortfall);
   }
 
   public ProductRow retire() {
-    return at(name, -1 - place(), priceCents, version + 1, shortfall);
+    return copyWith(name, -1 - listingPosition(), priceCents, version + 1, shortfall);
   }
 
   /** Ends the retirement, and keeps the version. */
   public ProductRow sellAgain(long newPriceCents) {
-    return at(name, place(), newPriceCents, version, shortfall);
+    return copyWith(name, listingPosition(), newPriceCents, version, shortfall);
   }
 
   public ProductRow withName(String newName) {
-    return at(newName, position, priceCents, version, shortfall);
+    return copyWith(newName, position, priceCents, version, shortfall);
   }
 
   public ProductRow withVersionFrom(long least) {
-    return at(name, position, priceCents, Math.max(version, least), shortfall);
+    return copyWith(name, position, priceCents, Math.max(version, least), shortfall);
   }
 
   public ProductRow nextVersion() {
@@ -211,7 +211,8 @@ public record ProductRow(
    * keeps the current value.
    */
   public ProductRow withRules(@Nullable RestockPolicy policy, @Nullable Long limit) {
-    return under(policy == null ? restock : policy, limit == null ? customerLimit : limit, terms);
+    return withRulesAndSetup(
+        policy == null ? restock : policy, limit == null ? customerLimit : limit, terms);
   }
 
   /**
@@ -220,10 +221,10 @@ public record ProductRow(
    */
   public ProductRow withSetup(SaleSetup next) {
     boolean inPool = next.pool() || !next.uses().isEmpty();
-    return under(inPool ? RestockPolicy.NEVER : restock, customerLimit, next);
+    return withRulesAndSetup(inPool ? RestockPolicy.NEVER : restock, customerLimit, next);
   }
 
-  private ProductRow under(
+  private ProductRow withRulesAndSetup(
       @Nullable RestockPolicy policy, @Nullable Long limit, @Nullable SaleSetup next) {
     return new ProductRow(
         name,
@@ -292,7 +293,7 @@ public record ProductRow(
         terms);
   }
 
-  private ProductRow at(
+  private ProductRow copyWith(
       String newName, int newPosition, long newPriceCents, long newVersion, @Nullable Long debt) {
     return new ProductRow(
         newName,
@@ -311,7 +312,7 @@ public record ProductRow(
   }
 
   private ProductRow changed(long newVersion, @Nullable Long newShortfall) {
-    return at(name, position, priceCents, newVersion, newShortfall);
+    return copyWith(name, position, priceCents, newVersion, newShortfall);
   }
 
   /**

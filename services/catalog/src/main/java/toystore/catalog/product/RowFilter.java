@@ -139,7 +139,7 @@ public record RowFilter(
   /** Reads rows in listing order, beginning after a listing position. */
   @FunctionalInterface
   public interface Rows {
-    List<ProductRow> after(int place, int limit);
+    List<ProductRow> after(int position, int limit);
   }
 
   /**
@@ -171,7 +171,7 @@ public record RowFilter(
       // Virtual threads are not preempted, so a long search must yield. Purchases may be waiting
       // for its carrier thread.
       Thread.yield();
-      read = rows.after(read.getLast().place(), ROWS_PER_READ);
+      read = rows.after(read.getLast().listingPosition(), ROWS_PER_READ);
     }
     return page;
   }
@@ -184,6 +184,6 @@ public record RowFilter(
   public List<ProductRow> pools(Rows pools, @Nullable ProductRow after, int limit) {
     return dated != null && dated.sortsByTime()
         ? dated.evenings(this, after, limit)
-        : scan(pools, this, after == null ? -1 : after.place(), limit);
+        : scan(pools, this, after == null ? -1 : after.listingPosition(), limit);
   }
 }

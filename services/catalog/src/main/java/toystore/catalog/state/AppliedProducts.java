@@ -109,9 +109,9 @@ public final class AppliedProducts {
    * Returns at most {@code limit} pools that are not retired, in listing order, beginning after the
    * given listing position.
    */
-  public List<ProductRow> poolsAfter(int place, int limit) {
+  public List<ProductRow> poolsAfter(int listingPosition, int limit) {
     synchronized (lock) {
-      return table.shared().poolsAfter(place, limit);
+      return table.shared().poolsAfter(listingPosition, limit);
     }
   }
 
@@ -119,11 +119,11 @@ public final class AppliedProducts {
    * Returns at most {@code limit} products that use a pool and are not retired, in listing order,
    * beginning after the given listing position.
    */
-  public List<ProductRow> usersAfter(String pool, int place, int limit) {
+  public List<ProductRow> usersAfter(String pool, int listingPosition, int limit) {
     synchronized (lock) {
       return table
           .shared()
-          .usersAfter(pool, place)
+          .usersAfter(pool, listingPosition)
           .limit(limit)
           .map(name -> requireNonNull(table.get(name)))
           .toList();

@@ -479,10 +479,10 @@ public final class CatalogStateMachine {
   private CatalogCommand.Result endRefills(
       CatalogCommand.EndRefills end, LogPosition position, List<CatalogRowChange> changes) {
     Map<String, ProductRow> visible = new HashMap<>();
-    for (int place : end.places()) {
+    for (int listingPosition : end.places()) {
       ProductRow row =
           products
-              .after(place - 1, 1)
+              .after(listingPosition - 1, 1)
               .getFirst()
               .withRules(RestockPolicy.NEVER, null)
               .nextVersion();

@@ -10,21 +10,21 @@ import toystore.catalog.product.ProductRow;
  * <em>edit</em> is any change of a row other than by a sale. The numbers are kept only in memory.
  */
 final class EditCounter {
-  private long[] byPlace = new long[0];
+  private long[] byPosition = new long[0];
   private long count;
   private long clearedAt;
 
   void note(@Nullable ProductRow before, ProductRow after) {
     if (before == null || !before.stock().differsOnlyBySales(after.stock())) {
-      if (after.place() >= byPlace.length) {
-        byPlace = Arrays.copyOf(byPlace, 2 * after.place() + 1);
+      if (after.listingPosition() >= byPosition.length) {
+        byPosition = Arrays.copyOf(byPosition, 2 * after.listingPosition() + 1);
       }
-      byPlace[after.place()] = ++count;
+      byPosition[after.listingPosition()] = ++count;
     }
   }
 
   void clear() {
-    byPlace = new long[0];
+    byPosition = new long[0];
     clearedAt = ++count;
   }
 
@@ -40,8 +40,8 @@ final class EditCounter {
     return seen < clearedAt;
   }
 
-  IntStream placesAfter(long seen) {
-    return IntStream.range(0, seen < count ? byPlace.length : 0)
-        .filter(place -> byPlace[place] > seen);
+  IntStream positionsAfter(long seen) {
+    return IntStream.range(0, seen < count ? byPosition.length : 0)
+        .filter(position -> byPosition[position] > seen);
   }
 }

@@ -141,7 +141,7 @@ final class ProductEdits {
       ApiProblem problem =
           before == null ? problemOfNew(products, added, change) : problem(before, change);
       if (problem == null) {
-        problem = SetupRules.misfit(pool, change);
+        problem = SetupRules.fieldProblem(pool, change);
       }
       if (problem != null) {
         return CatalogCommand.Result.refused(problem, null);
@@ -228,7 +228,7 @@ final class ProductEdits {
           changes.add(new CatalogRowChange.ProductChanged(product));
         });
     add(rows, changes);
-    return made(products, changed);
+    return editResult(products, changed);
   }
 
   private static boolean isGuarded(CatalogCommand.Edit edit, String name) {
@@ -236,7 +236,8 @@ final class ProductEdits {
     return edit.safeDefaults() && (accepted == null || !accepted.contains(name));
   }
 
-  private static CatalogCommand.Result made(ProductTable products, Map<String, ProductRow> rows) {
+  private static CatalogCommand.Result editResult(
+      ProductTable products, Map<String, ProductRow> rows) {
     return CatalogCommand.Result.ofEdit(
         rows.values().stream()
             .map(row -> EffectiveProduct.of(row, products::get).changed())
@@ -261,7 +262,7 @@ final class ProductEdits {
       }
     }
     return checksum == earlier
-        ? made(products, now)
+        ? editResult(products, now)
         : CatalogCommand.Result.refused(
             new ApiProblem(
                 422, "this Idempotency-Key was used for other changes of products; use a new key"),
@@ -412,7 +413,7 @@ final class ProductEdits {
           change);
     }
     return change.action().adds()
-        ? sameButForCase(products, added, change)
+        ? letterCaseClash(products, added, change)
         : problem(404, "product not found", change);
   }
 
@@ -432,7 +433,7 @@ final class ProductEdits {
    * Returns a problem if a new name differs only in letter case from a name in the catalog or in
    * the same request, or null.
    */
-  private static @Nullable ApiProblem sameButForCase(
+  private static @Nullable ApiProblem letterCaseClash(
       ProductTable products, Map<String, String> added, ProductChanges.Change change) {
     String inRequest = added.get(ProductName.ignoringCase(change.name()));
     String known = inRequest == null ? products.similarName(change.name()) : inRequest;

@@ -46,7 +46,7 @@ final class ProductTable implements SetupRules.Rows {
    * Maps {@link NameAppearance#ignoringCase} of a name to the name. It contains only the few names
    * that {@link NameAppearance} changes, because they have invisible or lookalike characters.
    */
-  private final Map<String, String> oddNames = new HashMap<>();
+  private final Map<String, String> namesByAppearance = new HashMap<>();
 
   private final NavigableMap<Integer, ProductRow> byPosition = new TreeMap<>();
   private final NavigableSet<Integer> outOfStock = new TreeSet<>();
@@ -73,16 +73,16 @@ final class ProductTable implements SetupRules.Rows {
     if (before == null) {
       names.merge(ProductName.ignoringCase(product.name()), product.name(), FIRST);
       if (!NameAppearance.of(product.name()).equals(product.name())) {
-        oddNames.merge(NameAppearance.ignoringCase(product.name()), product.name(), FIRST);
+        namesByAppearance.merge(NameAppearance.ignoringCase(product.name()), product.name(), FIRST);
       }
     }
-    byPosition.put(product.place(), product);
+    byPosition.put(product.listingPosition(), product);
     edits.note(before, product);
     anyChanged |= product.version() > 1;
     if (product.onHand() == 0 && product.refills()) {
-      outOfStock.add(product.place());
+      outOfStock.add(product.listingPosition());
     } else if (!outOfStock.isEmpty()) {
-      outOfStock.remove(product.place());
+      outOfStock.remove(product.listingPosition());
     }
   }
 
@@ -121,7 +121,7 @@ final class ProductTable implements SetupRules.Rows {
    */
   @Nullable String lookalike(String name) {
     String look = NameAppearance.ignoringCase(name);
-    return names.getOrDefault(look, oddNames.get(look));
+    return names.getOrDefault(look, namesByAppearance.get(look));
   }
 
   /**
@@ -172,8 +172,8 @@ final class ProductTable implements SetupRules.Rows {
    * Returns at most {@code limit} products and pools in listing order, beginning after the given
    * listing position. Includes retired rows.
    */
-  List<ProductRow> after(int place, int limit) {
-    return byPosition.tailMap(place, false).values().stream().limit(limit).toList();
+  List<ProductRow> after(int position, int limit) {
+    return byPosition.tailMap(position, false).values().stream().limit(limit).toList();
   }
 
   /** Returns at most {@code limit} matching products that are out of stock, in listing order. */
@@ -186,14 +186,14 @@ final class ProductTable implements SetupRules.Rows {
   }
 
   List<ProductRow> editedAfter(long count) {
-    return edits.placesAfter(count).mapToObj(byPosition::get).toList();
+    return edits.positionsAfter(count).mapToObj(byPosition::get).toList();
   }
 
   void clear() {
     edits.clear();
     byName.clear();
     names.clear();
-    oddNames.clear();
+    namesByAppearance.clear();
     byPosition.clear();
     outOfStock.clear();
     shared = new PoolIndex();

@@ -17,12 +17,12 @@ public final class NextOpening {
    */
   private static final int IDLE_ENTRIES = 8;
 
-  private static final long LOOK_MS = 1_000;
+  private static final long SAMPLE_INTERVAL_MS = 1_000;
 
   private final LongFunction<OptionalLong> openingUpTo;
   private final LongSupplier appliedIndex;
   private final long leadMs;
-  private long lookedMs;
+  private long sampledMs;
   private long seenIndex;
   private boolean idle;
 
@@ -45,10 +45,12 @@ public final class NextOpening {
    * time, or if the store is not idle.
    */
   public synchronized long idleMs(long nowMs) {
-    if (Math.abs(nowMs - lookedMs) >= LOOK_MS) {
+    if (Math.abs(nowMs - sampledMs) >= SAMPLE_INTERVAL_MS) {
       long index = appliedIndex.getAsLong();
-      idle = (index - seenIndex) * 1_000 <= IDLE_ENTRIES * Math.min(nowMs - lookedMs, 10 * LOOK_MS);
-      lookedMs = nowMs;
+      idle =
+          (index - seenIndex) * 1_000
+              <= IDLE_ENTRIES * Math.min(nowMs - sampledMs, 10 * SAMPLE_INTERVAL_MS);
+      sampledMs = nowMs;
       seenIndex = index;
     }
     return idle ? untilMs(nowMs) : 0;

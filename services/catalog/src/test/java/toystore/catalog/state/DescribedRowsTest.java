@@ -127,7 +127,7 @@ class DescribedRowsTest {
         .map(ProductRow::name)
         .containsExactly("Pair", "Seat");
     assertThat(filter(coming).page(rows, -1, 1)).map(ProductRow::name).containsExactly("Old");
-    assertThat(filter(coming).page(rows, catalog.row("Old").place(), 9))
+    assertThat(filter(coming).page(rows, catalog.row("Old").listingPosition(), 9))
         .map(ProductRow::name)
         .containsExactly("Pair", "Seat");
     assertThat(filter(past).page(rows, -1, 1)).map(ProductRow::name).containsExactly("Pair");

@@ -233,7 +233,7 @@ class SetupRisksTest {
     catalog.edit("set Sat door=false, set Box door=true");
 
     var uses = List.of(new PoolUse("Sat", 1), new PoolUse("Box", 1), new PoolUse("Tent", 1));
-    assertThat(Door.places("Seat", uses, this::door)).containsExactly(new PoolUse("Box", 1));
+    assertThat(Door.doorsOfTicket("Seat", uses, this::door)).containsExactly(new PoolUse("Box", 1));
     assertThat(refusal("add Seat 1 uses=Sat:1+Box:1+Season:1")).contains("once more at 'Season'");
   }
 

@@ -29,7 +29,7 @@ public final class Forwarder<R, A> implements AutoCloseable {
 
   private final Batcher<DeadlineItem<R>, Attempt<A>> batches;
   private final long maxPauseMs;
-  private final KeyOrder order = new KeyOrder();
+  private final KeyOrder keyOrder = new KeyOrder();
 
   /**
    * Creates a forwarder.
@@ -60,7 +60,7 @@ public final class Forwarder<R, A> implements AutoCloseable {
    *     the first attempt, or if the outcome is not known by the deadline
    */
   public A decide(R request, @Nullable UUID key, Deadline deadline) throws InterruptedException {
-    Runnable endTurn = order.awaitTurn(key, deadline);
+    Runnable endTurn = keyOrder.awaitTurn(key, deadline);
     Attempts attempts = new Attempts();
     try {
       return attempts.repeat(request, key != null, deadline);

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import toystore.internal.http.ApiException;
 import toystore.internal.time.Deadline;
-import toystore.node.overload.Visit;
+import toystore.node.overload.ConnectionState;
 
 /**
  * Lets requests with the same idempotency key go to the leader one at a time, in the order of their
@@ -45,7 +45,7 @@ public final class KeyOrder {
       if (!begun) {
         // The front end limits the number of sales in progress. Give up this request's slot before
         // waiting, so that many retries with one key cannot block other buyers.
-        Visit.current().leave();
+        ConnectionState.current().leave();
         begun = deadline.await(turn);
       }
       return () -> leave(key, turn);

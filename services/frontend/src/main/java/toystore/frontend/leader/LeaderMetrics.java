@@ -47,7 +47,7 @@ public final class LeaderMetrics implements LeaderObserver {
   }
 
   /** Registers a gauge with the id of the order leader that {@code orders} currently uses. */
-  public void show(LeaderClient orders, MeterRegistry metrics) {
+  public void registerLeaderGauge(LeaderClient orders, MeterRegistry metrics) {
     Meters.gauge(
         metrics,
         "toystore.leader.id",

@@ -18,7 +18,7 @@ public record Leaders(SocketNodeCaller caller, LeaderClient orders, LeaderClient
     SocketNodeCaller caller = node.onStop("caller", node.newCaller(CONNECT_TIMEOUT));
     LeaderMetrics metrics = new LeaderMetrics(node::config, node.metrics());
     LeaderClient orders = LeaderClient.of(caller, node::config, Role.ORDER, metrics);
-    metrics.show(orders, node.metrics());
+    metrics.registerLeaderGauge(orders, node.metrics());
     LeaderClient catalog = LeaderClient.of(caller, node::config, Role.CATALOG, LeaderObserver.NONE);
     return new Leaders(caller, orders, catalog);
   }

@@ -22,7 +22,7 @@ public final class RestoreReader {
    * <p>A client that reads orders can learn of an accepted data loss up to this much later. That is
    * harmless: the client then still rewinds to the first order number that the loss affects.
    */
-  private static final Duration REUSE = Duration.ofMillis(500);
+  private static final Duration CACHE_TIME = Duration.ofMillis(500);
 
   private record Known(List<Restore> restores, Deadline until) {}
 
@@ -36,7 +36,7 @@ public final class RestoreReader {
   public List<Restore> all() throws IOException, InterruptedException {
     Known last = known;
     if (last.until().passed()) {
-      Deadline until = Deadline.in(REUSE);
+      Deadline until = Deadline.in(CACHE_TIME);
       last = new Known(List.of(orders.read(OrderCalls.RESTORES.with(NOTHING))), until);
       known = last;
     }

@@ -49,7 +49,7 @@ public final class ProductChangesRoute {
   private final LeaderClient catalog;
   private final HttpSettings settings;
   private final LongBodies edits;
-  private final KeyOrder order = new KeyOrder();
+  private final KeyOrder keyOrder = new KeyOrder();
   private final Bulkhead lists = new Bulkhead("lists of changes");
 
   public ProductChangesRoute(LeaderClient catalog, HttpSettings settings) {
@@ -64,7 +64,7 @@ public final class ProductChangesRoute {
     ApiResponses.sendLargeData(
         request,
         response,
-        edits.inTurn(body, CHANGE_WEIGHT, () -> change(request, body, deadline)));
+        edits.runLimited(body, CHANGE_WEIGHT, () -> change(request, body, deadline)));
   }
 
   private byte[] receive(ServerRequest request) {
@@ -82,7 +82,7 @@ public final class ProductChangesRoute {
   private Object change(ServerRequest request, byte[] body, Deadline deadline)
       throws IOException, InterruptedException {
     UUID id = IdempotencyKey.id(request);
-    Runnable endTurn = order.awaitTurn(id, deadline);
+    Runnable endTurn = keyOrder.awaitTurn(id, deadline);
     try {
       return Arrivals.of(List.of(new DeadlineItem<>(id, deadline)), key -> key)
           .sendWith(() -> send(request, id, body, deadline));
@@ -100,7 +100,7 @@ public final class ProductChangesRoute {
     if (changes.needKey()) {
       IdempotencyKey.require(request);
     }
-    if (changes.haveTerms() && MessageCodec.toCbor(changes).length > MAX_POOL_EDIT_BYTES) {
+    if (changes.haveSetups() && MessageCodec.toCbor(changes).length > MAX_POOL_EDIT_BYTES) {
       throw new ApiException(
           413, "these changes are too large for one request; send fewer of them at a time");
     }

@@ -36,8 +36,8 @@ final class SetupFields {
       // of a valid time.
       case TIME -> SaleTimes.parse(name, change.object().path(name).asString(""));
       case FLAG -> change.flag(name);
-      case NUMBER -> (int) change.number(name, 0, field.most());
-      case TEXT -> Description.checkText(name, change.text(name), field.most());
+      case NUMBER -> (int) change.number(name, 0, field.maximum());
+      case TEXT -> Description.checkText(name, change.text(name), field.maximum());
     };
   }
 

@@ -21,7 +21,7 @@ import toystore.internal.stored.checkout.KeyIds;
 import toystore.internal.time.Deadline;
 import toystore.node.metrics.BatchSizes;
 import toystore.node.metrics.PurchaseStages;
-import toystore.node.overload.Visit;
+import toystore.node.overload.ConnectionState;
 import toystore.node.rpc.DeadlineItem;
 import toystore.node.rpc.LeaderClient;
 import toystore.settings.StoreConfig;
@@ -55,7 +55,9 @@ public final class PurchaseSender implements AutoCloseable {
   /** Returns the leader's final answer. Throws the same exceptions as {@link Forwarder#decide}. */
   PurchaseRequest.Answer buy(PurchaseRequest purchase) throws InterruptedException {
     return forwarder.decide(
-        new ProvenWrite<>(purchase, null), purchase.orderId(), Visit.current().deadline(timeout));
+        new ProvenWrite<>(purchase, null),
+        purchase.orderId(),
+        ConnectionState.current().deadline(timeout));
   }
 
   /**

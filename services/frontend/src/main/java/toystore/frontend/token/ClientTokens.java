@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.tls.CertificateFiles;
 import toystore.node.Node;
-import toystore.node.Understudy;
+import toystore.node.RehearsalCopy;
 import toystore.node.access.TokenRegistry;
 import toystore.node.http.NodeRoutes;
 import toystore.node.rpc.LeaderClient;
@@ -29,7 +29,8 @@ public record ClientTokens(@Nullable TokenRegistry registry) {
     }
     // A rehearsal (a simulated sale that warms up the JVM) runs a temporary copy of the front end.
     // That copy reads tokens from its own directory, so it never gets the real tokens.
-    Path directory = Understudy.isPlaying() ? node.directory() : security.certificateDirectory();
+    Path directory =
+        RehearsalCopy.ownsCurrentThread() ? node.directory() : security.certificateDirectory();
     return new ClientTokens(new TokenRegistry(fileIn(directory), Ticker.systemTicker()));
   }
 

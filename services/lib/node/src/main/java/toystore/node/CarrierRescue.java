@@ -41,10 +41,10 @@ final class CarrierRescue {
    * finds its queue empty or fills that queue. Each probe is submitted from a new platform thread,
    * so the probes reach all queues of the scheduler. A few thousand probes fill one queue.
    */
-  private static final int MOST_PROBES = 50_000;
+  private static final int MAX_PROBES = 50_000;
 
   /** The highest parallelism that the JDK's scheduler accepts. */
-  private static final int MOST_CARRIERS = 32_767;
+  private static final int MAX_CARRIERS = 32_767;
 
   private CarrierRescue() {}
 
@@ -87,9 +87,9 @@ final class CarrierRescue {
 
   private static void addCarriers(VirtualThreadSchedulerMXBean scheduler)
       throws InterruptedException {
-    int wanted = Math.min(scheduler.getMountedVirtualThreadCount() + MORE_CARRIERS, MOST_CARRIERS);
+    int wanted = Math.min(scheduler.getMountedVirtualThreadCount() + MORE_CARRIERS, MAX_CARRIERS);
     scheduler.setParallelism(wanted);
-    for (int i = 0; i < MOST_PROBES; i++) {
+    for (int i = 0; i < MAX_PROBES; i++) {
       if (scheduler.getQueuedVirtualThreadCount() == 0
           || scheduler.getMountedVirtualThreadCount() >= wanted) {
         return;

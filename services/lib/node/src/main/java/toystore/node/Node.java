@@ -29,7 +29,7 @@ import toystore.settings.Topology;
  * directory and its metrics.
  *
  * <p>A node is either the real node or a throwaway copy for a rehearsal. A rehearsal is a simulated
- * sale that warms up the JVM before buyers come (see {@link Understudy}).
+ * sale that warms up the JVM before buyers come (see {@link RehearsalCopy}).
  */
 public final class Node {
   /**
@@ -56,7 +56,7 @@ public final class Node {
   private final boolean copy;
   private final Assembly assembly;
   private final RequestLog requestLog;
-  private @Nullable Understudy understudy;
+  private @Nullable RehearsalCopy rehearsalCopy;
 
   /** Creates the parts of a node and connects them. */
   @FunctionalInterface
@@ -109,7 +109,7 @@ public final class Node {
       // after these parts have been closed.
       onStop("directory", NodeDirectory.claim(directory, config.cluster(), self.name()));
     }
-    understudy = onStop("understudy", new Understudy(this));
+    rehearsalCopy = onStop("understudy", new RehearsalCopy(this));
   }
 
   private void watchNodeList() {
@@ -128,7 +128,7 @@ public final class Node {
   }
 
   /**
-   * Creates the copy of this node that {@link Understudy} runs for a rehearsal. The caller then
+   * Creates the copy of this node that {@link RehearsalCopy} runs for a rehearsal. The caller then
    * adds the parts of the copy with {@link #assemble}.
    */
   Node copy(StoreConfig settings, Path data, Runnable end) {
@@ -147,8 +147,8 @@ public final class Node {
    * Returns the object that runs a copy of this node for a rehearsal, or null if this node is
    * itself the copy.
    */
-  public @Nullable Understudy understudy() {
-    return understudy;
+  public @Nullable RehearsalCopy rehearsalCopy() {
+    return rehearsalCopy;
   }
 
   /**
@@ -161,7 +161,7 @@ public final class Node {
 
   private void adopt(StoreConfig changed) {
     if (changed.topology().changes().lost().contains(name())) {
-      ending.haltLeftBehind();
+      ending.haltExcludedByRecovery();
     }
     config = changed;
     nodeListeners.forEach(Runnable::run);

@@ -52,11 +52,11 @@ public final class NodeEnding {
    * Halts this node, because {@code toyctl recover} has recovered the store on another host without
    * this node's host.
    */
-  void haltLeftBehind() {
+  void haltExcludedByRecovery() {
     // Do not stop in an orderly way, because the node would then still complete the sales of
     // waiting clients.
-    output.adopt();
-    ProcessExit.print(NodeChanges.LEFT_BEHIND);
+    output.makeCurrent();
+    ProcessExit.print(NodeChanges.LOST_HOST_ADVICE);
     Runtime.getRuntime().halt(ProcessExit.USAGE);
   }
 
@@ -120,7 +120,7 @@ public final class NodeEnding {
 
   void stop() {
     if (shutdown.begin()) {
-      output.adopt();
+      output.makeCurrent();
       LOG.log(Level.INFO, "{0} stops", self.name());
       shutdown.closeAll();
     }
@@ -143,7 +143,7 @@ public final class NodeEnding {
       return;
     }
     ProcessExit.yieldToEarlierFailure(EARLIER_FAILURE_TIME);
-    output.adopt();
+    output.makeCurrent();
     // Limit the time for the report. The node must also halt if its disk hangs, and the node's log
     // file may be on that disk.
     ProcessExit.runWithin(

@@ -49,7 +49,7 @@ final class NodeOutput {
    * of the first node. If toyctl did not start the process, there are no log files, and the output
    * is standard error.
    */
-  static NodeOutput besideFirst(String node) {
+  static NodeOutput ofAdditionalNode(String node) {
     String first = System.getenv(OutputRotation.LOG_FILE);
     return first == null
         ? STANDARD_ERROR
@@ -57,7 +57,7 @@ final class NodeOutput {
   }
 
   /** Makes this the output of the current thread, and of the threads that it starts. */
-  void adopt() {
+  void makeCurrent() {
     CURRENT.set(this);
   }
 

@@ -41,24 +41,24 @@ public final class NodeServing {
    */
   public void serve(NodeRoutes routes, Supplier<NodeStatus> status) {
     Topology.Node self = node.self();
-    Understudy understudy = node.understudy();
+    RehearsalCopy rehearsalCopy = node.rehearsalCopy();
     PrometheusMeterRegistry metrics = node.metrics();
     if (self.role() == Role.FRONTEND) {
       // Before serving, ask the other hosts whether 'toyctl recover' has recovered the store
       // without this host. If so, this front end must not sell, not even briefly.
       poller.awaitFirstRound();
-    } else if (understudy != null) {
-      understudy.addTo(routes);
+    } else if (rehearsalCopy != null) {
+      rehearsalCopy.addTo(routes);
     }
     if (self.role() == Role.ORDER && !node.isCopy()) {
       new BackupMonitor(data).addTo(routes, metrics);
     }
     // The throwaway copy of a node that warms up the JVM also tracks its requests, because the JIT
     // compilers must see the same code there as in the real node.
-    routes.noteIn(
-        understudy == null
+    routes.trackRequestsWith(
+        rehearsalCopy == null
             ? new RealRequests(self.role(), System::nanoTime)
-            : understudy.realRequests());
+            : rehearsalCopy.realRequests());
     AtomicReference<Supplier<NodeStatus>> source = new AtomicReference<>(status);
     if (node.isCopy()) {
       node.onStop(

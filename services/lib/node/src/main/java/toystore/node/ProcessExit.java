@@ -42,7 +42,7 @@ final class ProcessExit {
     output.write(PREFIX + reason + "\n");
     Path file = output.endFile();
     if (file != null) {
-      repeat(file, PREFIX + reason);
+      writeEndFile(file, PREFIX + reason);
     }
   }
 
@@ -66,7 +66,7 @@ final class ProcessExit {
    * Writes the line to the beginning of a file that toyctl has filled with blanks. This needs no
    * free space, so it works even if the disk is full and the node's log file cannot grow.
    */
-  private static void repeat(Path file, String line) {
+  private static void writeEndFile(Path file, String line) {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
       ByteBuffer bytes = ByteBuffer.wrap((line + "\n").getBytes(StandardCharsets.UTF_8));
       int _ = channel.write(bytes.limit((int) Math.min(bytes.limit(), channel.size())));

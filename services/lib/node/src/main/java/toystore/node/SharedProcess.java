@@ -55,7 +55,7 @@ public final class SharedProcess {
 
   private static void run(String name, Method main, List<String> common) {
     if (!isFirst(name)) {
-      NodeOutput.besideFirst(name).adopt();
+      NodeOutput.ofAdditionalNode(name).makeCurrent();
     }
     Object args = Stream.concat(Stream.of("--node", name), common.stream()).toArray(String[]::new);
     try {

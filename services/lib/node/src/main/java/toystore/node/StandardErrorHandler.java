@@ -18,7 +18,7 @@ public final class StandardErrorHandler extends Handler {
 
   @Override
   public void publish(LogRecord entry) {
-    if (!isLoggable(entry) || Understudy.isPlaying()) {
+    if (!isLoggable(entry) || RehearsalCopy.ownsCurrentThread()) {
       return;
     }
     try {

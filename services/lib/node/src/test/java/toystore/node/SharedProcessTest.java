@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.threads.PeriodicTask;
-import toystore.node.overload.HeapShare;
+import toystore.node.overload.ClientHeap;
 import toystore.node.overload.MemoryBudget;
 import toystore.runtime.logs.OutputRotation;
 import toystore.settings.JvmProfile;
@@ -85,7 +85,7 @@ class SharedProcessTest {
           LOG.log(
               Level.INFO,
               "heap {0}, own budget {1}",
-              HeapShare.ofClients() >> 20,
+              ClientHeap.bytes() >> 20,
               !MemoryBudget.MESSAGES.equals(MemoryBudget.RECEIVING));
           // In place of a listener, which keeps a real process alive.
           Thread.ofPlatform().start(new Semaphore(0)::acquireUninterruptibly);

@@ -112,7 +112,7 @@ record CsvTable(
   }
 
   /** Visits the lines above the header, which need not be valid rows. */
-  void forEachTitle(ObjIntConsumer<List<String>> action) throws IOException {
+  void forEachTitleLine(ObjIntConsumer<List<String>> action) throws IOException {
     Matcher lines = LINE.matcher(text).region(0, offset);
     for (int number = 1; lines.find(); number++) {
       if (!lines.group(1).isBlank()) {

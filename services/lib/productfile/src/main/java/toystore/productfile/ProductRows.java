@@ -167,7 +167,7 @@ final class ProductRows {
       }
       unmatched.removeIf(key -> CsvTable.isSameTitle(key, title));
       if (ProductCsv.COLUMNS.contains(title)
-          || isPassedOver(title)
+          || isIgnored(title)
           || (shop != null && SHOP_TITLE.matcher(title).matches())) {
         continue;
       }
@@ -201,7 +201,7 @@ final class ProductRows {
    * Returns whether the user has asked to ignore an unread column. The user can give the column's
    * own title, or the name of the known column that it resembles.
    */
-  private boolean isPassedOver(String title) {
+  private boolean isIgnored(String title) {
     return chosen.keySet().stream()
         .filter(key -> "".equals(chosen.get(key)))
         .anyMatch(key ->
@@ -238,7 +238,7 @@ final class ProductRows {
     BadRows bad = new BadRows(table.fileName());
     // Refuse product rows above the header. They end up there if the user sorts a sheet together
     // with its header.
-    table.forEachTitle((row, line) -> {
+    table.forEachTitleLine((row, line) -> {
       if ((DIGITS.matcher(cell(row, PRICE)).matches()
               || SetupColumns.isYes(cell(row, SetupColumns.IS_POOL)))
           && DIGITS.matcher(cell(row, QUANTITY)).matches()) {
@@ -407,7 +407,8 @@ final class ProductRows {
     boolean isUnlimited = quantity != null && Unlimited.is(quantity);
     long room = maxQuantity - (quantity == null || isUnlimited ? 0 : quantity);
     Long reserved = cells.optional(ProductCsv.RESERVED, text -> whole(QUANTITY, text, room));
-    SetupChange change = setup.read(cells, pool, text -> whole(PACE, text, SetupField.PACE.most()));
+    SetupChange change =
+        setup.read(cells, pool, text -> whole(PACE, text, SetupField.PACE.maximum()));
     if (pool && price != null && price.cents() > 0) {
       cells.refuse(PRICE, "a pool has no price; leave the cell empty");
     }

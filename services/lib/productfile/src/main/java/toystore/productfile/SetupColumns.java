@@ -24,13 +24,14 @@ final class SetupColumns {
 
   /** The columns of a file with pools or sale times. */
   static final List<String> ALL =
-      Stream.concat(Stream.of(IS_POOL), SetupField.names(field -> !field.describes()).stream())
+      Stream.concat(
+              Stream.of(IS_POOL), SetupField.names(field -> !field.belongsToDescription()).stream())
           .toList();
 
   /**
    * The additional columns of a file in which products or pools have descriptions, such as a title.
    */
-  static final List<String> DESCRIBING = SetupField.names(SetupField::describes);
+  static final List<String> DESCRIBING = SetupField.names(SetupField::belongsToDescription);
 
   /**
    * The description columns whose names also occur in unrelated files, with other meanings. By
@@ -97,7 +98,7 @@ final class SetupColumns {
       case TIME -> time(text, cells, field.toString().replace('_', ' ') + " ");
       case FLAG -> yesOrNo(text);
       case NUMBER -> (int) paceOf.applyAsLong(text);
-      case TEXT -> Description.checkText(field.toString(), unescape(text), field.most());
+      case TEXT -> Description.checkText(field.toString(), unescape(text), field.maximum());
     };
   }
 
@@ -125,7 +126,7 @@ final class SetupColumns {
     return Stream.concat(
             Stream.of(item.pool() ? "yes" : "no"),
             Stream.of(SetupField.values())
-                .filter(field -> !field.describes())
+                .filter(field -> !field.belongsToDescription())
                 .map(field -> field.fits(item.pool()) ? cell(field, setup, form) : ""))
         .toList();
   }
@@ -137,7 +138,7 @@ final class SetupColumns {
   static List<Object> describingCells(Item item, CsvForm form) {
     SetupChange setup = ItemSetup.after(item);
     return Stream.of(SetupField.values())
-        .filter(SetupField::describes)
+        .filter(SetupField::belongsToDescription)
         .map(field -> cell(field, setup, form))
         .toList();
   }

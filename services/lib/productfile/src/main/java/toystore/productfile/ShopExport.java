@@ -232,10 +232,11 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
     boolean isUntracked = supply == Supply.UNTRACKED && (refills || !hasOwnRule);
     boolean takesBackOrders = supply == Supply.COUNTED && refills && !hasOwnRule;
     boolean needsFigure = !isUntracked && supply != Supply.SOLD_OUT;
-    String lack =
-        lack(offer, supply, needsFigure && stock.isEmpty(), cells.getOrDefault("price", ""));
-    if (lack != null) {
-      warnings.add("left out, because they " + lack, offer.name());
+    String reasonToLeaveOut =
+        reasonToLeaveOut(
+            offer, supply, needsFigure && stock.isEmpty(), cells.getOrDefault("price", ""));
+    if (reasonToLeaveOut != null) {
+      warnings.add("left out, because they " + reasonToLeaveOut, offer.name());
       return false;
     }
     if (isUntracked) {
@@ -271,7 +272,7 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
         && (usual.equals(column) || !usual.equalsIgnoreCase(chosen.getOrDefault(column, usual)));
   }
 
-  private static @Nullable String lack(
+  private static @Nullable String reasonToLeaveOut(
       Offer offer, Supply supply, boolean lacksFigure, String price) {
     if (!offer.isPublished()) {
       return "are not published";

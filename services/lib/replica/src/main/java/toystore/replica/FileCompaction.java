@@ -40,11 +40,12 @@ final class FileCompaction implements AutoCloseable {
    * The time between two steps while there is nothing to compact. The steps never stop completely,
    * because H2 frees the space of replaced data only after a later sync.
    */
-  private static final Duration REST = Duration.ofSeconds(5);
+  private static final Duration IDLE_INTERVAL = Duration.ofSeconds(5);
 
   private final IntFunction<CompletableFuture<Boolean>> compact;
   private final LongSupplier commits;
-  private final RestingTimer timer = new RestingTimer("compaction", INTERVAL, REST, this::step);
+  private final RestingTimer timer =
+      new RestingTimer("compaction", INTERVAL, IDLE_INTERVAL, this::step);
 
   private long commitsAfterStep;
 

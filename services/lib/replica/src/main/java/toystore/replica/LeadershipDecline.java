@@ -24,7 +24,7 @@ final class LeadershipDecline implements AutoCloseable {
    * The thread that waits until this member may accept leadership again. Null if the member accepts
    * leadership.
    */
-  private @Nullable Thread end;
+  private @Nullable Thread expiryThread;
 
   /**
    * Creates an instance for a member that accepts leadership.
@@ -49,8 +49,8 @@ final class LeadershipDecline implements AutoCloseable {
     close();
     declines.accept(time.isPositive());
     if (time.isPositive()) {
-      end = Daemons.virtual("leadership-decline", () -> endLater(time, successor));
-      end.start();
+      expiryThread = Daemons.virtual("leadership-decline", () -> endLater(time, successor));
+      expiryThread.start();
     }
   }
 
@@ -64,8 +64,8 @@ final class LeadershipDecline implements AutoCloseable {
   }
 
   private synchronized void accept() {
-    if (Thread.currentThread().equals(end)) {
-      end = null;
+    if (Thread.currentThread().equals(expiryThread)) {
+      expiryThread = null;
       declines.accept(false);
       LOG.log(Level.INFO, "this node accepts leadership again");
     }
@@ -74,9 +74,9 @@ final class LeadershipDecline implements AutoCloseable {
   /** Stops the thread that would make this member accept leadership again. */
   @Override
   public synchronized void close() {
-    if (end != null) {
-      end.interrupt();
-      end = null;
+    if (expiryThread != null) {
+      expiryThread.interrupt();
+      expiryThread = null;
     }
   }
 }

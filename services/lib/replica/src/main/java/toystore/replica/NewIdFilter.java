@@ -49,10 +49,10 @@ public final class NewIdFilter {
   }
 
   /**
-   * The first {@link #size} elements are the fingerprints ({@link #key}) of the ids in memory, in
-   * ascending order.
+   * The first {@link #size} elements are the fingerprints ({@link #fingerprint}) of the ids in
+   * memory, in ascending order.
    */
-  private final long[] keys;
+  private final long[] fingerprints;
 
   private int size;
 
@@ -60,7 +60,7 @@ public final class NewIdFilter {
   private long aboveMs = -1;
 
   private NewIdFilter(int capacity) {
-    this.keys = new long[capacity];
+    this.fingerprints = new long[capacity];
   }
 
   /**
@@ -75,7 +75,7 @@ public final class NewIdFilter {
   public static NewIdFilter beyond(DescendingIds file, int capacity) {
     NewIdFilter filter = new NewIdFilter(capacity);
     filter.load(file, (capacity + 1) / 2);
-    Arrays.sort(filter.keys, 0, filter.size);
+    Arrays.sort(filter.fingerprints, 0, filter.size);
     return filter;
   }
 
@@ -86,7 +86,7 @@ public final class NewIdFilter {
       List<UUID> page = file.upTo(next, PAGE);
       for (UUID id : page) {
         if (id.version() == VERSION) {
-          keys[size++] = key(id);
+          fingerprints[size++] = fingerprint(id);
           if (size >= wanted) {
             aboveMs = timeMs(id);
             return;
@@ -114,33 +114,33 @@ public final class NewIdFilter {
    * new id has the same fingerprint as a known id, the only effect is that the caller makes an
    * unnecessary query.
    */
-  private static long key(UUID id) {
+  private static long fingerprint(UUID id) {
     return (timeMs(id) << 16) | (id.hashCode() & 0xffff);
   }
 
   /** Adds an id. {@link #isNew} returns false for this id from then on. */
   public synchronized void add(UUID id) {
-    if (size == keys.length) {
+    if (size == fingerprints.length) {
       forgetOlderHalf();
     }
-    long key = key(id);
-    int place = -search(key) - 1;
-    if (place >= 0 && isInRange(id)) {
-      System.arraycopy(keys, place, keys, place + 1, size - place);
-      keys[place] = key;
+    long fingerprint = fingerprint(id);
+    int position = -search(fingerprint) - 1;
+    if (position >= 0 && isInRange(id)) {
+      System.arraycopy(fingerprints, position, fingerprints, position + 1, size - position);
+      fingerprints[position] = fingerprint;
       size++;
     }
   }
 
   private void forgetOlderHalf() {
     int forgotten = (size + 1) / 2;
-    aboveMs = keys[forgotten - 1] >>> 16;
+    aboveMs = fingerprints[forgotten - 1] >>> 16;
     size -= forgotten;
-    System.arraycopy(keys, forgotten, keys, 0, size);
+    System.arraycopy(fingerprints, forgotten, fingerprints, 0, size);
   }
 
-  private int search(long key) {
-    return Arrays.binarySearch(keys, 0, size, key);
+  private int search(long fingerprint) {
+    return Arrays.binarySearch(fingerprints, 0, size, fingerprint);
   }
 
   /**
@@ -148,6 +148,6 @@ public final class NewIdFilter {
    * If the result is false, the id can still be new.
    */
   public synchronized boolean isNew(UUID id) {
-    return isInRange(id) && search(key(id)) < 0;
+    return isInRange(id) && search(fingerprint(id)) < 0;
   }
 }

@@ -25,7 +25,7 @@ final class OtherHistoryMonitor implements AutoCloseable {
   private final Supplier<Collection<MemberGroup>> others;
   private final PeriodicTask timer = PeriodicTask.interruptible("history");
 
-  private volatile boolean doubtful;
+  private volatile boolean sawOtherHistory;
 
   OtherHistoryMonitor(
       Supplier<MemberGroup> own,
@@ -44,18 +44,21 @@ final class OtherHistoryMonitor implements AutoCloseable {
    * Returns whether this member has found a member with a different history since it last had a
    * leader.
    */
-  boolean isDoubtful() {
-    return doubtful;
+  boolean hasSeenOtherHistory() {
+    return sawOtherHistory;
   }
 
   void check() {
     if (hasLeader.getAsBoolean()) {
-      doubtful = false;
-    } else if (!doubtful) {
+      sawOtherHistory = false;
+    } else if (!sawOtherHistory) {
       List<String> differing =
-          others.get().stream().filter(one -> !one.fits(own.get())).map(MemberGroup::node).toList();
+          others.get().stream()
+              .filter(one -> !one.isCompatibleWith(own.get()))
+              .map(MemberGroup::node)
+              .toList();
       if (!differing.isEmpty()) {
-        doubtful = true;
+        sawOtherHistory = true;
         LOG.log(
             Level.WARNING,
             "this replica has no leader, and another history than {0}; see ''toyctl status''",

@@ -31,7 +31,7 @@ public final class ReachabilityMonitor implements AutoCloseable, LeadershipListe
    * the number of intervals between two checks of a follower that reaches all services. If a
    * failure affects all members, the followers therefore report it before the leader does.
    */
-  static final int PATIENCE = 3;
+  static final int CHECKS_BEFORE_REPORT = 3;
 
   /** Finds out whether a service answers. */
   @FunctionalInterface
@@ -144,13 +144,13 @@ public final class ReachabilityMonitor implements AutoCloseable, LeadershipListe
   }
 
   private Duration pause() {
-    return leads || failures > 0 ? interval : interval.multipliedBy(PATIENCE);
+    return leads || failures > 0 ? interval : interval.multipliedBy(CHECKS_BEFORE_REPORT);
   }
 
   private void check() throws InterruptedException {
     String missing = findMissing();
-    failures = missing.isEmpty() ? 0 : Math.min(failures + 1, PATIENCE);
-    boolean reportsFailure = !leads || failures == PATIENCE || !missingBefore.isEmpty();
+    failures = missing.isEmpty() ? 0 : Math.min(failures + 1, CHECKS_BEFORE_REPORT);
+    boolean reportsFailure = !leads || failures == CHECKS_BEFORE_REPORT || !missingBefore.isEmpty();
     if (missing.isEmpty() || reportsFailure) {
       if (!missing.equals(missingBefore)) {
         LOG.log(

@@ -181,7 +181,8 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
    * member with a different history since.
    */
   private boolean isOfStore() {
-    return (catchUp.caughtUp() && !otherHistory.isDoubtful()) || log.status().leader() != null;
+    return (catchUp.caughtUp() && !otherHistory.hasSeenOtherHistory())
+        || log.status().leader() != null;
   }
 
   public UUID groupId() {

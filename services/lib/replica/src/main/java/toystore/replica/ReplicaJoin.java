@@ -103,7 +103,7 @@ record ReplicaJoin<S extends ReplicatedState>(
   /**
    * Prepares the files of a member so that it can rejoin its group. Quarantines (renames) any
    * remaining files of the Raft log. Also quarantines the H2 file, unless it {@linkplain
-   * #doubtAbout can be trusted}.
+   * #reasonToDistrust can be trusted}.
    */
   Ready<S> rejoin() {
     try {
@@ -166,7 +166,7 @@ record ReplicaJoin<S extends ReplicatedState>(
     String doubt;
     try {
       DataFile.Opened<S> opened = storage.data().open();
-      doubt = doubtAbout(opened, store, point);
+      doubt = reasonToDistrust(opened, store, point);
       if (doubt == null) {
         return opened;
       }
@@ -182,10 +182,10 @@ record ReplicaJoin<S extends ReplicatedState>(
    * Returns the reason why the H2 file cannot be trusted, or null if it can. The file can be
    * trusted only if it certainly contains an earlier state of the group's current history.
    */
-  private @Nullable String doubtAbout(
+  private @Nullable String reasonToDistrust(
       DataFile.Opened<S> opened, MemberGroup store, MemberRejoin.RejoinPoint point) {
     Founding own = Founding.read(storage.home());
-    if (!own.leadsTo(store.founding())) {
+    if (!own.isPrefixOf(store.founding())) {
       return "it belongs to another history";
     }
     LogPosition applied = opened.state().recoveredPosition();

@@ -100,7 +100,7 @@ final class ReplicaOpening<S extends ReplicatedState> {
     } else if (backup != null) {
       ReplicaRestore.restore(
           storage,
-          ReplicaRestore.moment(BackupFiles.open(backup).manifest()),
+          ReplicaRestore.restorePoint(BackupFiles.open(backup).manifest()),
           node.argument("--copy"));
     } else {
       return node.argument("--heal") == null ? startup.start() : heal.heal();
@@ -121,7 +121,7 @@ final class ReplicaOpening<S extends ReplicatedState> {
       if (task == RecoveryFiles.Task.REBUILD) {
         rebuild.run(recoveryFiles);
       } else {
-        rebuild.requireNeedless();
+        rebuild.requireNoRebuildNeeded();
       }
       return;
     }
@@ -147,7 +147,8 @@ final class ReplicaOpening<S extends ReplicatedState> {
    */
   private ReplicaRemains.Remedies remedies(boolean inRecovery) {
     return new ReplicaRemains.Remedies(
-        rescues.heal(node.self()), inRecovery ? Rescues.RESTORE : rescues.withBackup(node.self()));
+        rescues.heal(node.self()),
+        inRecovery ? Rescues.RESTORE : rescues.backupAdvice(node.self()));
   }
 
   /**

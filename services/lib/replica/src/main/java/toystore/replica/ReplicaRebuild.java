@@ -79,7 +79,7 @@ public final class ReplicaRebuild<S extends ReplicatedState> {
    * Checks that no rebuild is needed: fails unless the H2 file is intact and contains all rows of
    * the backup. Moves no file.
    */
-  void requireNeedless() throws IOException {
+  void requireNoRebuildNeeded() throws IOException {
     BackupManifest manifest = BackupFiles.open(backup).manifest();
     DataFileState found =
         remains.requireHealable(state -> {

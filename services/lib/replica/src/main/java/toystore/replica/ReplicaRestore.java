@@ -28,7 +28,7 @@ final class ReplicaRestore {
    * Returns a text that identifies the restore point of a backup. Two backups give the same text if
    * a member would get the same rows at the same log position from either of them.
    */
-  static String moment(BackupManifest backup) {
+  static String restorePoint(BackupManifest backup) {
     OrderHead head = backup.head();
     List<Object> ends =
         List.of(
@@ -53,7 +53,7 @@ final class ReplicaRestore {
    * @throws StorageException if the member already has files, or if the backup is damaged
    */
   static <S extends ReplicatedState> void restore(
-      MemberStorage<S> storage, String moment, @Nullable String twin) {
+      MemberStorage<S> storage, String restorePoint, @Nullable String twin) {
     if (storage.data().exists() || !(storage.openLog() instanceof CheckedLogFiles.Absent)) {
       throw new StorageException(
           storage.node() + " already has files, which a restore would replace");
@@ -70,7 +70,7 @@ final class ReplicaRestore {
             twin == null
                 ? opened.state().install("the backup")
                 : opened.state().recoveredPosition();
-        Founding own = Founding.proposed(moment);
+        Founding own = Founding.proposed(restorePoint);
         own.write(storage.home());
         // Create the Raft log last. A member refuses to start with an H2 file but no Raft log, so
         // it can never start from an incomplete restore.

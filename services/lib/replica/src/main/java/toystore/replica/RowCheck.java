@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.RowChecksums;
-import toystore.db.storage.RowChecksums.Place;
+import toystore.db.storage.RowChecksums.TableBlock;
 import toystore.internal.message.ChecksumProgress;
 import toystore.node.rpc.CallContext;
 import toystore.node.timer.RestingTimer;
@@ -20,20 +20,21 @@ public final class RowCheck implements AutoCloseable {
   private static final Duration STEP = Duration.ofSeconds(1);
 
   /** The time before the first pass over all tables, and roughly the time between two passes. */
-  private static final Duration REST = Duration.ofMinutes(1);
+  private static final Duration PAUSE_BETWEEN_PASSES = Duration.ofMinutes(1);
 
   private static final int BLOCKS_PER_REQUEST = 64;
 
   private final RowChecksums checksums;
   private final int blocksPerStep;
   private final Consumer<Throwable> onDamage;
-  private final RestingTimer timer = new RestingTimer("row-check", STEP, REST, this::step);
+  private final RestingTimer timer =
+      new RestingTimer("row-check", STEP, PAUSE_BETWEEN_PASSES, this::step);
 
   /** The block of rows at which the next step continues, or null before the first step. */
-  private @Nullable Place next;
+  private @Nullable TableBlock next;
 
   /** The block that was the last block of the current table when the check reached that table. */
-  private Place last = Place.FIRST;
+  private TableBlock last = TableBlock.FIRST;
 
   private int stepsToSkip;
 
@@ -64,8 +65,8 @@ public final class RowCheck implements AutoCloseable {
       return false;
     }
     try {
-      Place after = check(next == null ? checksums.anywhere() : next);
-      next = Objects.requireNonNullElse(after, Place.FIRST);
+      TableBlock after = check(next == null ? checksums.randomBlock() : next);
+      next = Objects.requireNonNullElse(after, TableBlock.FIRST);
       stepsToSkip = after == null ? RestingTimer.RUNS_BEFORE_REST : 0;
     } catch (DamagedFileException e) {
       onDamage.accept(e);
@@ -80,7 +81,7 @@ public final class RowCheck implements AutoCloseable {
    * <p>A table can grow faster than it is checked, so a pass might never get to the next table. The
    * blocks that are added while a table is being checked are therefore left for the next pass.
    */
-  private @Nullable Place check(Place from) {
+  private @Nullable TableBlock check(TableBlock from) {
     if (!from.table().equals(last.table())) {
       last = checksums.newest(from.table(), 1);
     }
@@ -96,11 +97,12 @@ public final class RowCheck implements AutoCloseable {
    * only after it has sent the reply, so that the operator learns of the damage.
    */
   ChecksumProgress answer(NodeCalls.CheckFrom from, CallContext call) {
-    long block = from.block() == 0 ? Place.FIRST.block() : from.block();
+    long block = from.block() == 0 ? TableBlock.FIRST.block() : from.block();
     try {
-      Place after =
+      TableBlock after =
           checksums.check(
-              new Place(Objects.requireNonNullElse(from.table(), ""), block), BLOCKS_PER_REQUEST);
+              new TableBlock(Objects.requireNonNullElse(from.table(), ""), block),
+              BLOCKS_PER_REQUEST);
       return after == null
           ? new ChecksumProgress(null, 0, null)
           : new ChecksumProgress(after.table(), Math.max(0, after.block()), null);

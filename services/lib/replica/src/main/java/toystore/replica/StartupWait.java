@@ -19,7 +19,7 @@ public final class StartupWait {
    * How long requests may wait. A store that has just started writes the first record of its
    * journal within this time.
    */
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(2);
 
   /**
    * The deadline that all requests share, which the first request sets. After it has passed, a
@@ -33,14 +33,14 @@ public final class StartupWait {
    * @throws ApiException if the deadline passes first; {@code obstacle} supplies the message
    */
   public void await(BooleanSupplier ready, Supplier<String> obstacle) throws InterruptedException {
-    if (!opens(ready)) {
+    if (!becomesReady(ready)) {
       throw new ApiException(RefusedCallException.NOT_UPGRADED, obstacle.get());
     }
   }
 
   /** Waits until {@code ready} returns true. Returns false if the deadline passes first. */
-  public boolean opens(BooleanSupplier ready) throws InterruptedException {
-    waitUntil.compareAndSet(null, Deadline.in(PATIENCE));
+  public boolean becomesReady(BooleanSupplier ready) throws InterruptedException {
+    waitUntil.compareAndSet(null, Deadline.in(MAX_WAIT));
     Deadline deadline = requireNonNull(waitUntil.get());
     while (!ready.getAsBoolean()) {
       if (deadline.passed()) {

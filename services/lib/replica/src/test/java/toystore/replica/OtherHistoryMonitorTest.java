@@ -22,7 +22,7 @@ class OtherHistoryMonitorTest {
 
   private boolean isDoubtful() {
     monitor.check();
-    return monitor.isDoubtful();
+    return monitor.hasSeenOtherHistory();
   }
 
   @Test

@@ -79,7 +79,8 @@ class ReachabilityMonitorTest {
     ReachabilityMonitor.Probe busy =
         () ->
             !down.get()
-                && (!leads.get() || checks.incrementAndGet() % ReachabilityMonitor.PATIENCE == 0);
+                && (!leads.get()
+                    || checks.incrementAndGet() % ReachabilityMonitor.CHECKS_BEFORE_REPORT == 0);
     try (ReachabilityMonitor monitor =
         new ReachabilityMonitor(
             reports::add,

@@ -66,7 +66,7 @@ public record Founding(String moment, UUID id, List<UUID> founders) {
    * it is the case if the replica is new, or was restored from the restore point at which that
    * history began.
    */
-  public boolean leadsTo(Founding history) {
+  public boolean isPrefixOf(Founding history) {
     return agreed() ? id.equals(history.id) : !restored() || moment.equals(history.moment);
   }
 

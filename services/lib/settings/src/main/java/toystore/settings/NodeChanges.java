@@ -46,7 +46,7 @@ public record NodeChanges(
   public static final NodeChanges NONE = new NodeChanges(List.of(), List.of(), List.of());
 
   /** The message for the operator of a host whose nodes are {@link #lost}. */
-  public static final String LEFT_BEHIND =
+  public static final String LOST_HOST_ADVICE =
       "the store was recovered from another host, without this one. Orders that only this host has are not in the store; 'toyctl backup create --stopped' saves them. Then run 'toyctl down', move the data directory away, and add the host again with 'toyctl member replace'";
 
   public NodeChanges {
@@ -89,7 +89,7 @@ public record NodeChanges(
   }
 
   public boolean removes(String name) {
-    return names(removed, name);
+    return containsName(removed, name);
   }
 
   /** Returns whether a node with this role was added or removed. */
@@ -102,7 +102,7 @@ public record NodeChanges(
    */
   List<Node> applyTo(List<Node> listed) {
     List<Node> nodes = new ArrayList<>(listed);
-    nodes.removeIf(node -> names(added, node.name()));
+    nodes.removeIf(node -> containsName(added, node.name()));
     nodes.addAll(added);
     nodes.removeIf(node -> removes(node.name()));
     return nodes;
@@ -115,14 +115,14 @@ public record NodeChanges(
   List<Node> withFirstNodes(List<Node> listed) {
     List<Node> nodes = new ArrayList<>(listed);
     for (Node node : removed) {
-      if (!names(added, node.name()) && !names(nodes, node.name())) {
+      if (!containsName(added, node.name()) && !containsName(nodes, node.name())) {
         nodes.add(node);
       }
     }
     return nodes;
   }
 
-  private static boolean names(List<Node> nodes, String name) {
+  private static boolean containsName(List<Node> nodes, String name) {
     return nodes.stream().anyMatch(node -> node.name().equals(name));
   }
 

@@ -49,7 +49,7 @@ final class SettingsReader {
    * if its value is a URL such as {@code tcp://...}. With a plain number, it is a user's mistake
    * and is reported as an unknown setting.
    */
-  private static final Pattern OF_PLATFORM =
+  private static final Pattern CONTAINER_VARIABLE =
       Pattern.compile(
           "\\w+_(SERVICE_(HOST|PORT(_\\w+)?)=|PORT=(tcp|udp|sctp)://|PORT_\\d+_(TCP|UDP|SCTP)\\w*="
               + "|NAME=/|ENV_\\w+=).*",
@@ -154,7 +154,7 @@ final class SettingsReader {
   SettingsReader overriddenBy(Map<String, String> environment) {
     environment.forEach((name, value) -> {
       if (name.startsWith(StoreConfig.ENVIRONMENT_PREFIX)
-          && !OF_PLATFORM.matcher(name + "=" + value).matches()) {
+          && !CONTAINER_VARIABLE.matcher(name + "=" + value).matches()) {
         String suffix =
             name.substring(StoreConfig.ENVIRONMENT_PREFIX.length()).toLowerCase(Locale.ROOT);
         String key =

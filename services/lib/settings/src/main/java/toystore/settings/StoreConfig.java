@@ -228,17 +228,17 @@ public record StoreConfig(
    * @throws ConfigException if the front end's host lacks a catalog replica or an order replica
    */
   public StoreConfig forRehearsal(String frontEnd, int portBase) {
-    Topology.Node director = node(frontEnd);
-    List<Topology.Node> cast =
+    Topology.Node frontEndNode = node(frontEnd);
+    List<Topology.Node> rehearsalNodes =
         nodes().stream()
             .filter(node ->
                 node.role() == Role.FRONTEND
-                    ? node.equals(director)
-                    : node.host().equals(director.host()))
+                    ? node.equals(frontEndNode)
+                    : node.host().equals(frontEndNode.host()))
             .toList();
     return new StoreConfig(
         cluster,
-        new Topology(portBase, cast, NodeChanges.NONE),
+        new Topology(portBase, rehearsalNodes, NodeChanges.NONE),
         1,
         currency,
         zone,

@@ -226,7 +226,7 @@ public record Topology(int portBase, List<Node> nodes, NodeChanges changes) {
                 "there is no node '"
                     + name
                     + (changes.removes(name) ? "' any more" : "'")
-                    + (changes.lost().contains(name) ? ": " + NodeChanges.LEFT_BEHIND : "")
+                    + (changes.lost().contains(name) ? ": " + NodeChanges.LOST_HOST_ADVICE : "")
                     + "; the nodes are "
                     + String.join(", ", nodes.stream().map(Node::name).toList())));
   }

@@ -27,7 +27,7 @@ public record ArchiveRoutes(
     Replica<OrderLog> replica,
     OrderProposer proposer,
     LeaderClient catalog,
-    Needs needs,
+    NeededOrderFinder needs,
     Duration timeout) {
   private static final System.Logger LOG = System.getLogger(ArchiveRoutes.class.getName());
 
@@ -36,7 +36,7 @@ public record ArchiveRoutes(
    * not be dropped. The result is null if there is no such order.
    */
   @FunctionalInterface
-  public interface Needs {
+  public interface NeededOrderFinder {
     ArchivedOrders.@Nullable Needed first(long from, long end) throws IOException;
   }
 

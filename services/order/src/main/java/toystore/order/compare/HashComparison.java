@@ -36,7 +36,7 @@ public final class HashComparison implements AutoCloseable {
    * The delay before the first comparison. It is short because a restart erases the verdict: a
    * replica that differs should detect this again before the leader offers it the leadership.
    */
-  private static final Duration FIRST = Duration.ofSeconds(1);
+  private static final Duration FIRST_DELAY = Duration.ofSeconds(1);
 
   private static final Duration INTERVAL = Duration.ofSeconds(5);
 
@@ -60,7 +60,7 @@ public final class HashComparison implements AutoCloseable {
         () -> replica.differs() ? 1 : 0);
     HashVote vote = new HashVote(node.name(), comparison::hashes);
     comparison.timer.start(
-        Thread.ofVirtual(), FIRST, () -> INTERVAL, () -> comparison.compare(vote));
+        Thread.ofVirtual(), FIRST_DELAY, () -> INTERVAL, () -> comparison.compare(vote));
     return comparison;
   }
 

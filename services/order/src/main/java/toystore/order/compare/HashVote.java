@@ -62,14 +62,14 @@ final class HashVote {
     } else if (own != null) {
       List<OrderHead> heads = ask(others, null, own);
       long index = own.head().index();
-      List<OrderHead> level = heads.stream().filter(head -> head.index() == index).toList();
-      if (index != ReplicaHashes.NO_INDEX && level.size() >= majority) {
+      List<OrderHead> atSameIndex = heads.stream().filter(head -> head.index() == index).toList();
+      if (index != ReplicaHashes.NO_INDEX && atSameIndex.size() >= majority) {
         // Enough replicas have applied the same Raft log index as this replica, so compare the
         // newest hashes. Only this comparison can reveal that a replica lacks the last row or has
         // an extra row.
-        count(own.head(), level, others.size(), majority);
+        count(own.head(), atSameIndex, others.size(), majority);
       } else if (!heads.isEmpty()) {
-        Position at = common(own.head(), heads, majority);
+        Position at = comparisonPosition(own.head(), heads, majority);
         ReplicaHashes earlier = replicas.hashes(self, at);
         if (earlier != null) {
           count(earlier.head(), ask(others, at, own), others.size(), majority);
@@ -87,7 +87,7 @@ final class HashVote {
         .toList();
   }
 
-  private Position common(OrderHead own, List<OrderHead> heads, int majority) {
+  private Position comparisonPosition(OrderHead own, List<OrderHead> heads, int majority) {
     Position least = differsAt == null ? new Position(0, 0) : differsAt;
     return new Position(
         Math.max(least.orders, reached(own, heads, majority, OrderHead::orders)),

@@ -386,7 +386,7 @@ public final class Journal {
      */
     public List<JournalRecord> page(long from, long end) {
       ByteBudget budget = new ByteBudget();
-      return between(from, end).takeWhile(record -> budget.admits(record.bytes())).toList();
+      return between(from, end).takeWhile(record -> budget.tryAdd(record.bytes())).toList();
     }
 
     /**

@@ -112,7 +112,7 @@ public interface JournalBook {
     List<Loss> losses = new ArrayList<>();
     long firstOrder = Long.MAX_VALUE;
     long keptMs = Long.MAX_VALUE;
-    for (JournalRecord record : turningPoints()) {
+    for (JournalRecord record : historyRecords()) {
       long wallMs = record.stamp().wallMs();
       if (record.entry() instanceof WentBack loss) {
         firstOrder = Math.min(firstOrder, Math.min(loss.firstOrder(), record.orders()));
@@ -151,9 +151,9 @@ public interface JournalBook {
    * Returns the state that toyctl needs to detect a rollback: the hash that identifies the store's
    * current history, and whether sales are stopped. See {@link WentBack.State}.
    */
-  default WentBack.State goingBack() {
+  default WentBack.State rollbackState() {
     String history = "";
-    for (JournalRecord record : turningPoints()) {
+    for (JournalRecord record : historyRecords()) {
       if (!(record.entry() instanceof WentBack loss) || loss.accepted()) {
         history = record.hash();
       }
@@ -167,7 +167,7 @@ public interface JournalBook {
    * there was no restore or rollback.
    */
   default long firstReusedOrder() {
-    return turningPoints().stream()
+    return historyRecords().stream()
         .mapToLong(record ->
             switch (record.entry()) {
               case JournalEntry.Restored _ -> record.orders();
@@ -178,7 +178,7 @@ public interface JournalBook {
         .orElse(Long.MAX_VALUE);
   }
 
-  private List<JournalRecord> turningPoints() {
+  private List<JournalRecord> historyRecords() {
     return list(JournalRows.RESTORED, -1, Integer.MAX_VALUE).stream()
         .map(number -> requireNonNull(record(number)))
         .toList();
@@ -192,7 +192,7 @@ public interface JournalBook {
 
   /** Returns the newest state of a pool's call-off, or null if the pool was never called off. */
   default @Nullable PoolCalledOff callOffOf(String pool) {
-    long newest = value(PoolCalledOff.withLabel(PoolCalledOff.label(pool)));
+    long newest = value(PoolCalledOff.indexId(PoolCalledOff.label(pool)));
     return newest == 0 ? null : (PoolCalledOff) entry(newest);
   }
 

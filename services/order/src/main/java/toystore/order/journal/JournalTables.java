@@ -113,7 +113,7 @@ public final class JournalTables {
           ByteBudget budget = new ByteBudget();
           while (rows.next() && rows.getLong(1) == first + bodies.size()) {
             byte[] body = rows.getBytes(2);
-            if (!budget.admits(body.length)) {
+            if (!budget.tryAdd(body.length)) {
               break;
             }
             bodies.add(body);

@@ -95,9 +95,9 @@ public final class JournalWriter {
    * outdated, because the store was restored or a loss was accepted after the rollback was
    * detected.
    */
-  public void note(WentBack.Report report) {
+  public void noteLoss(WentBack.Report report) {
     if (report.loss().accepted()
-        || book.goingBack().equals(new WentBack.State(report.history(), false))) {
+        || book.rollbackState().equals(new WentBack.State(report.history(), false))) {
       append(report.loss());
     }
   }

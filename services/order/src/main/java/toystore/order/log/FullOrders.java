@@ -57,7 +57,7 @@ public final class FullOrders {
    */
   public Order withPayment(LoggedOrder order) {
     BigDecimal refunded =
-        journal.list(OrderCancelled.of(order.number()), -1, Integer.MAX_VALUE).stream()
+        journal.list(OrderCancelled.indexId(order.number()), -1, Integer.MAX_VALUE).stream()
             .map(number -> BigDecimal.valueOf(((OrderCancelled) journal.entry(number)).cents(), 2))
             .reduce(BigDecimal.valueOf(0, 2), BigDecimal::add);
     return view(order, placed(order.sale()), refunded);
@@ -99,14 +99,14 @@ public final class FullOrders {
    */
   public Refund refund(JournalRecord record, @Nullable String checkout) {
     OrderCancelled made = (OrderCancelled) record.entry();
-    UUID all = OrderCancelled.of(made.cancellation().orderNumber());
+    UUID all = OrderCancelled.indexId(made.cancellation().orderNumber());
     return made.row(() -> journal.list(all, -1, Integer.MAX_VALUE).indexOf(record.number()) + 1)
         .view(
             made.cancellation(),
             made.from(),
             record.stamp().wallMs(),
             checkout,
-            calledOff(first(made), record.number()),
+            calledOffPool(first(made), record.number()),
             requireNonNullElse(PaidBy.of(made.refund(), () -> paidBy(made.from().order())), ""),
             null);
   }
@@ -120,7 +120,7 @@ public final class FullOrders {
     if (row == null || row.partOf() == null) {
       return made;
     }
-    UUID all = OrderCancelled.of(made.cancellation().orderNumber());
+    UUID all = OrderCancelled.indexId(made.cancellation().orderNumber());
     return (OrderCancelled) journal.entry(journal.list(all, -1, row.partOf()).getLast());
   }
 
@@ -129,10 +129,10 @@ public final class FullOrders {
    * identifier in its field {@code once}. A call-off that began after the refund's record {@code
    * number} is ignored, so that the refund's event in the feed never changes.
    */
-  private @Nullable String calledOff(OrderCancelled made, long number) {
+  private @Nullable String calledOffPool(OrderCancelled made, long number) {
     RefundRow refund = made.refund();
     String once = refund == null ? null : refund.once();
-    JournalRecord first = once == null ? null : journal.byKey(PoolCalledOff.withLabel(once));
+    JournalRecord first = once == null ? null : journal.byKey(PoolCalledOff.indexId(once));
     return first == null || first.number() > number ? null : ((PoolCalledOff) first.entry()).pool();
   }
 

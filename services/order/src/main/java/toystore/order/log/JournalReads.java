@@ -65,7 +65,7 @@ public final class JournalReads {
   public <Q, T> CallHandler<Q, Encoded<Found<T>>> handler(CallHandler<Q, Found<T>> query) {
     return (request, call) -> {
       guard.awaitCurrent(call, timeout);
-      return call.inTurn(reads, () -> Encoded.json(query.answer(request, call)));
+      return call.runLimited(reads, () -> Encoded.json(query.answer(request, call)));
     };
   }
 }

@@ -87,7 +87,7 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
   /**
    * The Raft term of the last applied entry that contained a command, and therefore a timestamp.
    */
-  private long timedTerm;
+  private long lastCommandTerm;
 
   /**
    * Opens the state in an H2 file, and checks the newest rows of the file.
@@ -185,10 +185,10 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
           onOwnRecord.accept(recorded.rows().record());
         }
       }
-    } else if (position.term() != timedTerm) {
+    } else if (position.term() != lastCommandTerm) {
       clock.adopt(state.logTimeMs());
     }
-    timedTerm = position.term();
+    lastCommandTerm = position.term();
     clock.observe(state.logTimeMs());
     if (state.prefix().orders() > orders) {
       applyTimes.applied(position.index());

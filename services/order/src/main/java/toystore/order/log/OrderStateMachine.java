@@ -213,7 +213,7 @@ final class OrderStateMachine implements OrderNumbering.LogView {
     if (command instanceof OrderLogCommand.RaiseLevel raise) {
       writer.raise(raise.level());
     } else if (command instanceof OrderLogCommand.NoteLoss loss) {
-      writer.note(loss.report());
+      writer.noteLoss(loss.report());
     }
 
     List<Object> answers = new ArrayList<>();
@@ -267,19 +267,19 @@ final class OrderStateMachine implements OrderNumbering.LogView {
       OrderLogCommand.Resolve resolve, LogPosition position, List<OrderRowChange> changes) {
     List<Hold.Settled> settled = new ArrayList<>();
     List<UUID> released = new ArrayList<>();
-    Set<UUID> named = lookup.withOrderForLog(holdsWithoutOrderId(resolve.holds()));
-    Map<UUID, Predicate<UUID>> takers = new HashMap<>();
+    Set<UUID> holdsWithOrder = lookup.withOrderForLog(holdsWithoutOrderId(resolve.holds()));
+    Map<UUID, Predicate<UUID>> usedHoldsByKey = new HashMap<>();
     for (Hold.InDoubt doubt : resolve.holds()) {
       UUID holdId = doubt.holdId();
       UUID orderId = doubt.orderId();
       if (orderId != null
-          && takers.computeIfAbsent(orderId, journal.forLog()::holdsOf).test(holdId)) {
+          && usedHoldsByKey.computeIfAbsent(orderId, journal.forLog()::holdsOf).test(holdId)) {
         // A journal record has used this hold. Report nothing for it: the catalog settles the hold
         // when it reads that record.
         continue;
       }
       if (orderId == null
-          ? named.contains(holdId)
+          ? holdsWithOrder.contains(holdId)
           : OrderNumbering.settles(this, holdId, orderId)) {
         PlacedOrder row = orderId == null ? null : byOrderId(orderId);
         settled.add(new Hold.Settled(holdId, row == null ? Hold.Settled.UNKNOWN : row.number()));

@@ -25,7 +25,7 @@ public record LossRoutes(Replica<OrderLog> replica, OrderProposer proposer, Dura
 
   private WentBack.State state() throws InterruptedException {
     replica.readGuard().awaitAllCommitted(timeout);
-    return replica.state().journal().goingBack();
+    return replica.state().journal().rollbackState();
   }
 
   private WentBack.State note(WentBack.Report report) throws Exception {

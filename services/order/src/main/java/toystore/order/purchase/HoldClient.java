@@ -36,7 +36,7 @@ public final class HoldClient implements HoldIds, AutoCloseable {
    * The timer's interval while there are no outcomes to send. It can be long, because each new
    * outcome wakes the timer.
    */
-  private static final Duration REST = Duration.ofHours(1);
+  private static final Duration IDLE_PERIOD = Duration.ofHours(1);
 
   /** Maximum number of outcomes of each kind that are kept while the catalog is unreachable. */
   private static final int MAX_OUTCOMES = 4096;
@@ -79,7 +79,7 @@ public final class HoldClient implements HoldIds, AutoCloseable {
             2,
             DeadlineItem::isWanted,
             this::send);
-    this.timer = new RestingTimer("hold-outcomes", OUTCOME_PERIOD, REST, this::sendOutcomes);
+    this.timer = new RestingTimer("hold-outcomes", OUTCOME_PERIOD, IDLE_PERIOD, this::sendOutcomes);
     timer.start();
   }
 

@@ -79,7 +79,7 @@ public final class OrderRoutes {
         .serve(OrderCalls.ORDERS_SINCE, this::ordersSince)
         .serve(OrderCalls.FENCE, _ -> fence())
         .serve(OrderCalls.HEAD, _ -> confirmedHead())
-        .serve(OrderCalls.GLANCE_AT_HEAD, _ -> head())
+        .serve(OrderCalls.UNCONFIRMED_HEAD, _ -> head())
         .serve(OrderCalls.LOG, rows -> new LoggedOrder.Page(log.applied().index(), rows(rows)))
         .serve(OrderCalls.STORED_LOG, this::storedRows)
         .serve(OrderCalls.HISTORY, order -> histories.read(order.number()))
@@ -207,7 +207,7 @@ public final class OrderRoutes {
             ? Math.max(-1, log.head().orders() - newest - 1)
             : requireNonNullElse(range.after(), -1L);
     call.requireCheap(() -> bytes(after + 1, limit, range.buyers()));
-    return call.inTurn(
+    return call.runLimited(
         listings,
         () -> {
           List<LoggedOrder> rows =

@@ -19,11 +19,15 @@ import toystore.replica.Replica;
 public record RestoreRoutes(Replica<OrderLog> replica, Duration timeout) {
   public NodeRoutes addTo(NodeRoutes routes) {
     return routes
-        .serve(OrderCalls.RESTORES, (_, call) -> begun(call).restores().toArray(Restore[]::new))
+        .serve(
+            OrderCalls.RESTORES,
+            (_, call) -> currentJournal(call).restores().toArray(Restore[]::new))
         .serve(
             OrderCalls.LOST_PERIODS,
             (_, call) ->
-                begun(call).losses().stream().map(this::period).toArray(LostPeriod[]::new));
+                currentJournal(call).losses().stream()
+                    .map(this::period)
+                    .toArray(LostPeriod[]::new));
   }
 
   /**
@@ -31,7 +35,7 @@ public record RestoreRoutes(Replica<OrderLog> replica, Duration timeout) {
    * 503 if the store has just been restored and the leader has not yet recorded the time of that
    * restore.
    */
-  private JournalBook begun(CallContext call) throws Exception {
+  private JournalBook currentJournal(CallContext call) throws Exception {
     replica.readGuard().awaitCurrent(call, timeout);
     JournalBook journal = replica.state().journal();
     if (journal.endsWithRestore()) {

@@ -102,7 +102,7 @@ public final class ClientKeys {
    */
   private TokenTable table() throws InterruptedException {
     if (encrypted && log.head().orders() == 0) {
-      var _ = newStore.opens(() -> tokens.table().takenOver());
+      var _ = newStore.becomesReady(() -> tokens.table().takenOver());
     }
     return tokens.table();
   }

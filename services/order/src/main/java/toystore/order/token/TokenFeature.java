@@ -47,7 +47,7 @@ public final class TokenFeature implements OrderFeature {
    * Returns whether any token has ever had this name. A name must not be reused, because the store
    * still remembers the idempotency keys that were used under it.
    */
-  boolean hasHad(String name) {
+  boolean wasNameUsed(String name) {
     return names.contains(name);
   }
 

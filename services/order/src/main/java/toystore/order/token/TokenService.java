@@ -56,7 +56,7 @@ public final class TokenService {
     void propose(List<TokenChange> changes) throws Exception;
   }
 
-  private record Heard(TokenMessages.Poll poll, long nanos) {}
+  private record ReceivedPoll(TokenMessages.Poll poll, long nanos) {}
 
   private final JournalBook journal;
   private final TokenFeature tokens;
@@ -73,7 +73,7 @@ public final class TokenService {
   private final ReentrantLock changing = new ReentrantLock();
 
   /** The last poll that each front end has sent during the Raft term {@link #heardTerm}. */
-  private final Map<String, Heard> heard = new HashMap<>();
+  private final Map<String, ReceivedPoll> lastPolls = new HashMap<>();
 
   private long heardTerm = -1;
   private long heardSince;
@@ -98,19 +98,19 @@ public final class TokenService {
     return tokens.table().at(System.currentTimeMillis());
   }
 
-  private synchronized Map<String, Heard> heard() {
+  private synchronized Map<String, ReceivedPoll> lastPolls() {
     long now = term.getAsLong();
     if (now != heardTerm) {
       heardTerm = now;
       heardSince = nanos.getAsLong();
-      heard.clear();
+      lastPolls.clear();
     }
-    return heard;
+    return lastPolls;
   }
 
   public TokenMessages.Answer answer(TokenMessages.Poll poll) throws Exception {
     synchronized (this) {
-      heard().put(poll.frontEnd(), new Heard(poll, nanos.getAsLong()));
+      lastPolls().put(poll.frontEnd(), new ReceivedPoll(poll, nanos.getAsLong()));
     }
     if (!tokens.table().takenOver()) {
       propose(takeover());
@@ -119,9 +119,9 @@ public final class TokenService {
       return new TokenMessages.Answer("", null);
     }
     for (TokenChange noted : poll.changes()) {
-      proposeNoted(noted);
+      proposeLocalChange(noted);
     }
-    endAgain();
+    repeatLostRevocations();
     TokenTable table = table();
     return new TokenMessages.Answer(
         table.tag(), table.tag().equals(poll.tag()) ? null : table.tokens());
@@ -131,7 +131,7 @@ public final class TokenService {
    * Repeats the revocations and replacements of tokens that were lost in a restore, so that a
    * restore does not make an old token valid again.
    */
-  private void endAgain() throws Exception {
+  private void repeatLostRevocations() throws Exception {
     while (!ended.dueIn(table()).stream().allMatch(this::isLogged)) {
       changing.lockInterruptibly();
       try {
@@ -148,7 +148,7 @@ public final class TokenService {
    * only the change's id is recorded, and the change has no effect. Otherwise two clients with the
    * same name would share their idempotency keys.
    */
-  private void proposeNoted(TokenChange change) throws Exception {
+  private void proposeLocalChange(TokenChange change) throws Exception {
     changing.lockInterruptibly();
     try {
       if (isLogged(change) || !takesUsedName(change)) {
@@ -171,13 +171,13 @@ public final class TokenService {
 
   private boolean takesUsedName(TokenChange change) {
     return change.ended() == null
-        && change.added().stream().anyMatch(token -> tokens.hasHad(token.name()));
+        && change.added().stream().anyMatch(token -> tokens.wasNameUsed(token.name()));
   }
 
   /** Returns the reason why the takeover cannot happen yet, or an empty string if it can. */
   synchronized String obstacle() {
     List<String> missing = new ArrayList<>(frontEnds.get());
-    heard().values().stream()
+    lastPolls().values().stream()
         .filter(last -> last.poll().file() != null)
         .forEach(last -> missing.remove(last.poll().frontEnd()));
     return missing.isEmpty()
@@ -199,7 +199,7 @@ public final class TokenService {
     }
     Map<String, StoredToken> byHash = new LinkedHashMap<>();
     List<TokenChange> changes = new ArrayList<>();
-    for (Heard last : heard.values()) {
+    for (ReceivedPoll last : lastPolls.values()) {
       Stream.ofNullable(last.poll().file())
           .flatMap(List::stream)
           .forEach(token -> byHash.putIfAbsent(token.hash(), token));
@@ -260,10 +260,10 @@ public final class TokenService {
    */
   public synchronized List<String> behind() {
     Set<String> names = new TreeSet<>(frontEnds.get());
-    names.addAll(heard().keySet());
+    names.addAll(lastPolls().keySet());
     long now = nanos.getAsLong();
     names.removeIf(name -> {
-      Heard last = heard.get(name);
+      ReceivedPoll last = lastPolls.get(name);
       return last == null
           ? now - heardSince > LEASE_NANOS
           : last.poll().tag().equals(table().tag()) || now - last.nanos() > LEASE_NANOS;

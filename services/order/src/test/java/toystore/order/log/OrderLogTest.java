@@ -43,7 +43,7 @@ import toystore.db.storage.Sql;
 import toystore.db.storage.StorageException;
 import toystore.internal.codec.RunningHash;
 import toystore.internal.id.Uuids;
-import toystore.internal.message.HeldOrders;
+import toystore.internal.message.ReplicaOrderPage;
 import toystore.internal.stored.catalog.Hold;
 import toystore.internal.stored.order.LoggedOrder;
 import toystore.node.requestlog.RequestLog;
@@ -644,9 +644,9 @@ class OrderLogTest {
     orders.write();
     orders.placeOne(fresh());
 
-    HeldOrders dumped = OrderFileDump.read(directory, scratch, 0, 1);
+    ReplicaOrderPage dumped = OrderFileDump.read(directory, scratch, 0, 1);
 
-    assertThat(dumped).isEqualTo(new HeldOrders(3, 0, orders.log.lookup().after(0, 1)));
+    assertThat(dumped).isEqualTo(new ReplicaOrderPage(3, 0, orders.log.lookup().after(0, 1)));
   }
 
   @Test
@@ -922,8 +922,9 @@ class OrderLogTest {
     }
     orders.write();
 
-    assertThat(orders.database.read(c -> OrderVerification.start(c, 3)).orders()).isEqualTo(5);
-    assertThat(orders.database.read(c -> OrderVerification.start(c, 8)).orders()).isZero();
+    assertThat(orders.database.read(c -> OrderVerification.skippedAtStart(c, 3)).orders())
+        .isEqualTo(5);
+    assertThat(orders.database.read(c -> OrderVerification.skippedAtStart(c, 8)).orders()).isZero();
   }
 
   @Test

@@ -334,7 +334,7 @@ class PurchaseServiceTest {
     var _ = buy(TUX, Duration.ofSeconds(30));
     OrderProposer proposer = new OrderProposer(file.log, replicated, new SimpleMeterRegistry());
     proposer.beginJournal(Duration.ofSeconds(30));
-    String history = file.log.journal().goingBack().history();
+    String history = file.log.journal().rollbackState().history();
     proposer.noteLoss(new WentBack.Report(history, new WentBack(1, false)));
 
     assertThat(buy(TUX, Duration.ofSeconds(30))).isEqualTo(placed(0, 7, true));

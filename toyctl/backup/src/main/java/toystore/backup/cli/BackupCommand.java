@@ -14,9 +14,9 @@ import toystore.backup.BackupCheck;
 import toystore.backup.BackupDirectory;
 import toystore.backup.BackupHistory;
 import toystore.backup.BackupNotes;
-import toystore.backup.Moment;
-import toystore.backup.MomentChoice;
-import toystore.backup.Pieces;
+import toystore.backup.Increments;
+import toystore.backup.RestorePoint;
+import toystore.backup.RestorePointChoice;
 import toystore.backup.recovery.ReplicaCopies;
 import toystore.internal.stored.backup.BackupFiles;
 import toystore.internal.stored.backup.BackupManifest;
@@ -59,16 +59,16 @@ public final class BackupCommand {
       String newest,
       String until,
       long newestOrders) {
-    static Backup of(BackupDirectory place, BackupFiles files) {
-      return of(place, Moment.of(files));
+    static Backup of(BackupDirectory backupDirectory, BackupFiles files) {
+      return of(backupDirectory, RestorePoint.of(files));
     }
 
-    static Backup of(BackupDirectory place, Moment newest) {
+    static Backup of(BackupDirectory backupDirectory, RestorePoint newest) {
       BackupFiles files = newest.backup();
       BackupManifest manifest = files.manifest();
       return new Backup(
           BackupDirectory.name(files),
-          place.shown(files.directory()),
+          backupDirectory.shown(files.directory()),
           manifest.created(),
           manifest.store(),
           manifest.orders().count(),
@@ -104,7 +104,7 @@ public final class BackupCommand {
         "Keep it secret, because the codes of all tickets can be computed from it."
       })
   public static final class CreateCommand extends ToyctlCommand {
-    @Mixin private final BackupPlace directory = new BackupPlace();
+    @Mixin private final TargetOptions directory = new TargetOptions();
 
     @Mixin private final BackupMaking making = new BackupMaking();
 
@@ -119,9 +119,9 @@ public final class BackupCommand {
      * successful backup for {@code status} and the alerts, because a stopped host can be far behind
      * the store.
      */
-    private BackupFiles ofStopped(BackupDirectory place, StoreConfig config)
+    private BackupFiles ofStopped(BackupDirectory backupDirectory, StoreConfig config)
         throws IOException, InterruptedException {
-      notes(context).requireMounted(place.target().address());
+      notes(context).requireMounted(backupDirectory.target().address());
       return new ReplicaCopies(
               config,
               context.dataDirectory(),
@@ -129,10 +129,10 @@ public final class BackupCommand {
               output::progress,
               output::warn)
           .use(
-              place.path(),
+              backupDirectory.path(),
               context.timeout(),
               (copies, committedIndex) ->
-                  making.create(context, place, copies, config, committedIndex));
+                  making.create(context, backupDirectory, copies, config, committedIndex));
     }
 
     @Override
@@ -141,18 +141,18 @@ public final class BackupCommand {
       return directory.use(context, this::create);
     }
 
-    private int create(BackupDirectory place) throws IOException, InterruptedException {
+    private int create(BackupDirectory backupDirectory) throws IOException, InterruptedException {
       long begin = System.nanoTime();
       StoreConfig config = context.settings().load(OWN_PORTS);
       context.interruption().interruptThisThread();
       BackupFiles files =
           stopped
-              ? ofStopped(place, config)
-              : BackupMaking.noted(
+              ? ofStopped(backupDirectory, config)
+              : BackupMaking.recordingOutcome(
                   context,
-                  place,
-                  () -> making.create(context, place, config, config, Long.MAX_VALUE));
-      Backup backup = Backup.of(place, files);
+                  backupDirectory,
+                  () -> making.create(context, backupDirectory, config, config, Long.MAX_VALUE));
+      Backup backup = Backup.of(backupDirectory, files);
       output.outcome(
           backup,
           () ->
@@ -163,9 +163,9 @@ public final class BackupCommand {
                   + " in "
                   + secondsSince(begin));
       if (!stopped) {
-        var _ = new LossWatch(context, place, true).warn(output::warn);
+        var _ = new LossWatch(context, backupDirectory, true).warn(output::warn);
       }
-      making.deleteOld(context, place, files);
+      making.deleteOld(context, backupDirectory, files);
       if (config.security().encrypted()) {
         output.progress(
             "the backup has no keys; keep a copy of "
@@ -182,20 +182,22 @@ public final class BackupCommand {
       description =
           "Lists the backups, the oldest first, with the times that each one can restore.")
   public static final class ListCommand extends ToyctlCommand {
-    @Mixin private final BackupPlace directory = new BackupPlace();
+    @Mixin private final TargetOptions directory = new TargetOptions();
 
     @Override
     public Integer call() throws IOException, InterruptedException {
       return directory.use(context, this::list);
     }
 
-    private int list(BackupDirectory place) throws IOException {
+    private int list(BackupDirectory backupDirectory) throws IOException {
       List<Backup> backups = new ArrayList<>();
-      for (BackupFiles backup : place.all()) {
-        backups.add(Backup.of(place, new Pieces(place, backup).newest()));
+      for (BackupFiles backup : backupDirectory.all()) {
+        backups.add(Backup.of(backupDirectory, new Increments(backupDirectory, backup).newest()));
       }
       if (backups.isEmpty() && output.isForPeople()) {
-        place.warnings().accept(place.path() + " has no backups; --dir names another directory");
+        backupDirectory
+            .warnings()
+            .accept(backupDirectory.path() + " has no backups; --dir names another directory");
       }
       TextTable table =
           new TextTable(
@@ -235,9 +237,9 @@ public final class BackupCommand {
         "Without NAME and --at, a failed check of this host's backups shows in status and raises an alert."
       })
   public static final class CheckCommand extends ToyctlCommand {
-    @Mixin private final MomentOption which = new MomentOption();
+    @Mixin private final RestorePointOption which = new RestorePointOption();
 
-    @Mixin private final BackupPlace directory = new BackupPlace();
+    @Mixin private final TargetOptions directory = new TargetOptions();
 
     /** The JSON output. */
     record Checked(Backup backup, VerifyReport report) {}
@@ -248,29 +250,32 @@ public final class BackupCommand {
       return directory.use(context, this::check);
     }
 
-    private int check(BackupDirectory place) throws IOException, InterruptedException {
+    private int check(BackupDirectory backupDirectory) throws IOException, InterruptedException {
       // Record the result for status and the alerts only if this checks the newest restore point in
       // a target that this host uses. A mistyped directory, or the check of an old backup, must
       // neither raise nor clear an alert.
-      if (which.isNewest() && notes(context).uses(place.target().address())) {
+      if (which.isNewest() && notes(context).uses(backupDirectory.target().address())) {
         BackupNotes notes = BackupNotes.ofCheck(context.dataDirectory(), output::warn);
         notes.succeeded(
-            place,
+            backupDirectory,
             notes.attempt(() ->
-                check(place, new MomentChoice(place).newestOrOwn(notes(context), "checking"))));
+                check(
+                    backupDirectory,
+                    new RestorePointChoice(backupDirectory)
+                        .newestOrOwn(notes(context), "checking"))));
       } else {
-        var _ = check(place, which.choose(context, place, all -> all).files());
+        var _ = check(backupDirectory, which.choose(context, backupDirectory, all -> all).files());
       }
       return ExitCode.OK;
     }
 
-    private BackupFiles check(BackupDirectory place, BackupFiles files)
+    private BackupFiles check(BackupDirectory backupDirectory, BackupFiles files)
         throws IOException, InterruptedException {
       long begin = System.nanoTime();
       BackupCheck check = new BackupCheck(context.distribution(), context.timeout());
       output.describeProgress(check::progress);
       VerifyReport report = check.check(files, directory.temporary());
-      Backup backup = Backup.of(place, files);
+      Backup backup = Backup.of(backupDirectory, files);
       output.outcome(
           new Checked(backup, report),
           () ->

@@ -11,7 +11,7 @@ import toystore.backup.BackupDirectory;
 import toystore.backup.BackupMarks;
 import toystore.backup.BackupNotes;
 import toystore.backup.BackupRetention;
-import toystore.backup.place.FolderTarget;
+import toystore.backup.targets.FolderTarget;
 import toystore.internal.stored.backup.BackupFiles;
 import toystore.internal.text.FailureText;
 import toystore.settings.StoreConfig;
@@ -56,15 +56,15 @@ final class BackupMaking {
     }
   }
 
-  private @Nullable BackupRetention retention(CommandContext context, BackupDirectory place) {
+  private @Nullable BackupRetention retention(CommandContext context, BackupDirectory directory) {
     if (keepFor != null && keepFor.doubt() != null) {
-      place.warnings().accept(keepFor.doubt());
+      directory.warnings().accept(keepFor.doubt());
     }
     if (keepFor == null || keepFor.age().isZero()) {
       return null;
     }
     return new BackupRetention(
-        place,
+        directory,
         keepFor.age(),
         requireNonNullElse(minimum, BackupRetention.MINIMUM),
         context.output()::progress);
@@ -74,20 +74,20 @@ final class BackupMaking {
    * Runs work that makes a backup, and records its success or failure for {@code toyctl status} and
    * the alerts.
    */
-  static BackupFiles noted(
-      CommandContext context, BackupDirectory place, BackupNotes.Work<BackupFiles> work)
+  static BackupFiles recordingOutcome(
+      CommandContext context, BackupDirectory directory, BackupNotes.Work<BackupFiles> work)
       throws IOException, InterruptedException {
     BackupNotes notes = BackupCommand.notes(context);
     BackupFiles files =
         notes.attempt(() -> {
-          notes.requireMounted(place.target().address());
+          notes.requireMounted(directory.target().address());
           return work.run();
         });
-    notes.succeeded(place, files);
+    notes.succeeded(directory, files);
     try {
-      BackupMarks.noteOrigin(place, files, context.dataDirectory());
+      BackupMarks.noteOrigin(directory, files, context.dataDirectory());
     } catch (IOException | ToyctlException e) {
-      place.warnings().accept("the backup lacks its origin: " + FailureText.reasonWithPath(e));
+      directory.warnings().accept("the backup lacks its origin: " + FailureText.reasonWithPath(e));
     }
     return files;
   }
@@ -98,7 +98,7 @@ final class BackupMaking {
    */
   BackupFiles create(
       CommandContext context,
-      BackupDirectory place,
+      BackupDirectory directory,
       StoreConfig source,
       StoreConfig original,
       long committedIndex)
@@ -113,9 +113,9 @@ final class BackupMaking {
     context.output().describeProgress(creator::progress);
     return withRoom(
         context,
-        place,
+        directory,
         source,
-        () -> creator.create(place, archive.open(context), original, committedIndex));
+        () -> creator.create(directory, archive.open(context), original, committedIndex));
   }
 
   /**
@@ -124,7 +124,7 @@ final class BackupMaking {
    */
   BackupFiles withRoom(
       CommandContext context,
-      BackupDirectory place,
+      BackupDirectory directory,
       StoreConfig store,
       BackupNotes.Work<BackupFiles> work)
       throws IOException, InterruptedException {
@@ -132,15 +132,15 @@ final class BackupMaking {
       try {
         return work.run();
       } catch (BackupDirectory.FullException e) {
-        if (!makeRoom(context, place, store)) {
+        if (!makeRoom(context, directory, store)) {
           throw new ToyctlException(
               ExitCode.FAILED,
               "the disk is full",
               e.getMessage()
-                  + (place.target() instanceof FolderTarget
+                  + (directory.target() instanceof FolderTarget
                       ? "; free some space, or let --keep-for and --keep-at-least delete more"
                       : "; name another --temp-dir"),
-              "toyctl backup list --dir " + ShellWord.quoted(place.shown(place.path())),
+              "toyctl backup list --dir " + ShellWord.quoted(directory.shown(directory.path())),
               e);
         }
       }
@@ -151,17 +151,17 @@ final class BackupMaking {
    * Deletes the expired backups, and returns whether it deleted any. Does nothing if the target is
    * a bucket.
    */
-  boolean makeRoom(CommandContext context, BackupDirectory place, StoreConfig store)
+  boolean makeRoom(CommandContext context, BackupDirectory directory, StoreConfig store)
       throws IOException, InterruptedException {
-    BackupRetention retention = retention(context, place);
+    BackupRetention retention = retention(context, directory);
     return retention != null
-        && place.target() instanceof FolderTarget
+        && directory.target() instanceof FolderTarget
         && retention.makeRoom(store, context.clients().nodes(store), context.timeout());
   }
 
-  void deleteOld(CommandContext context, BackupDirectory place, BackupFiles created)
+  void deleteOld(CommandContext context, BackupDirectory directory, BackupFiles created)
       throws IOException {
-    BackupRetention retention = retention(context, place);
+    BackupRetention retention = retention(context, directory);
     if (retention != null) {
       retention.deleteAfter(created);
     }

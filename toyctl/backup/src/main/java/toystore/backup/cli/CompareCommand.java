@@ -26,7 +26,7 @@ import toystore.toyctl.cluster.ToyctlException;
           + " count. The exit code is 7 if something is missing. If a backup of this store's own history has a lost order, refund, payout or call-off, the store stops selling and refunding. Each new backup and the follower compare too."
     })
 public final class CompareCommand extends ToyctlCommand {
-  @Mixin private final BackupPlace directory = new BackupPlace();
+  @Mixin private final TargetOptions directory = new TargetOptions();
 
   @Option(
       names = "--accept",
@@ -41,7 +41,7 @@ public final class CompareCommand extends ToyctlCommand {
     BackupState state = BackupState.read(context.dataDirectory());
     LossNote noted = state.loss();
     directory.defaultTo(
-        noted == null || noted.place().isEmpty() ? state.create().place() : noted.place());
+        noted == null || noted.place().isEmpty() ? state.create().target() : noted.place());
     try {
       int code = directory.use(context, this::compare);
       var _ = accept && resumeSales();
@@ -81,21 +81,21 @@ public final class CompareCommand extends ToyctlCommand {
     return stopped;
   }
 
-  private int compare(BackupDirectory place) throws IOException, InterruptedException {
-    LossWatch watch = new LossWatch(context, place, false);
-    if (place.all().isEmpty()
-        && BackupCommand.notes(context).isUnmounted(place.target().address())) {
+  private int compare(BackupDirectory backups) throws IOException, InterruptedException {
+    LossWatch watch = new LossWatch(context, backups, false);
+    if (backups.all().isEmpty()
+        && BackupCommand.notes(context).isUnmounted(backups.target().address())) {
       throw new ToyctlException(
           ExitCode.FAILED,
-          "backups in " + place.path(),
+          "backups in " + backups.path(),
           "this directory was on another disk, which is not mounted",
           "mount -a");
     }
-    if (place.all().isEmpty() && watch.noted() == null) {
+    if (backups.all().isEmpty() && watch.noted() == null) {
       throw new ToyctlException(
           ExitCode.USAGE,
           "no backup",
-          place.path()
+          backups.path()
               + " contains no backup"
               + (accept
                   ? ", and this host has no warning about it; on several hosts, run this command on each"
@@ -104,7 +104,7 @@ public final class CompareCommand extends ToyctlCommand {
     }
     LossWatch.Found found = watch.list(watch.ends());
     LossNote loss = watch.note(found, !accept && watch.stopIfProven(found));
-    String gone = "the backups with the missing sales are no longer in " + place.path();
+    String gone = "the backups with the missing sales are no longer in " + backups.path();
     output.rows(
         MoneyRows.Row.class,
         found.list().sales().rows(),
@@ -121,27 +121,27 @@ public final class CompareCommand extends ToyctlCommand {
     if (!accept) {
       output.warn(loss.sentence());
       if (found.ends().isEmpty()) {
-        place.warnings().accept(gone);
+        backups.warnings().accept(gone);
       }
       return ExitCode.VERIFICATION_FAILED;
     }
     watch.accept(found);
     if (found.ends().isEmpty()) {
-      place
+      backups
           .warnings()
           .accept(
               gone
                   + ", so the warning has ended only on this host. If their disk is just not mounted, it returns with them");
       return ExitCode.OK;
     }
-    found.list().warnings().forEach(place.warnings());
+    found.list().warnings().forEach(backups.warnings());
     output.warn(
         "the store continues without "
             + found.list().summary()
             + ", and gives their order numbers to other buyers");
     output.warn(
         "unless a follower runs, save this history now with 'toyctl backup create "
-            + watch.placeOptions()
+            + watch.targetOptions()
             + "'");
     return ExitCode.OK;
   }

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 import toystore.backup.BackupDirectory;
 import toystore.backup.BackupNotes;
 import toystore.backup.BackupUpdater;
-import toystore.backup.Moment;
+import toystore.backup.RestorePoint;
 import toystore.internal.stored.backup.BackupFiles;
 import toystore.internal.text.FailureText;
 import toystore.internal.time.Deadline;
@@ -42,7 +42,7 @@ import toystore.toyctl.cluster.nodes.NodeClient;
           + " for it. If the store or the directory does not answer, it warns and tries again. When it is stopped, it copies once more, and the exit code is 1 if that fails.",
       "Keep the backups secret, because the codes of all tickets can be computed from them."
     })
-public final class FollowCommand extends ToyctlCommand implements BackupUpdater.Surroundings {
+public final class FollowCommand extends ToyctlCommand implements BackupUpdater.Environment {
   private static final Duration SHORTEST = Duration.ofMillis(10);
   private static final Duration LONGEST = Duration.ofDays(1);
   private static final Duration RETRY = Duration.ofSeconds(1);
@@ -57,7 +57,7 @@ public final class FollowCommand extends ToyctlCommand implements BackupUpdater.
   private Deadline nextTidying = Deadline.in(Duration.ZERO);
   private List<Node> nodes = List.of();
 
-  @Mixin private final BackupPlace directory = new BackupPlace();
+  @Mixin private final TargetOptions directory = new TargetOptions();
   @Mixin private final BackupMaking making = new BackupMaking();
 
   @Option(
@@ -81,10 +81,10 @@ public final class FollowCommand extends ToyctlCommand implements BackupUpdater.
     try (HeapGrowthLimit _ = HeapGrowthLimit.startForClient();
         BackupUpdater updater =
             new BackupUpdater(this, context.timeout(), BackupUpdater.Limits.USUAL)) {
-      String place = directory.use(context, this::usable);
+      String backups = directory.use(context, this::usable);
       output.endProgress();
       context.interruption().interruptThisThread();
-      follow(updater, notes().copy(place));
+      follow(updater, notes().copy(backups));
     } finally {
       notes().compared();
     }
@@ -142,10 +142,10 @@ public final class FollowCommand extends ToyctlCommand implements BackupUpdater.
     }
   }
 
-  private String usable(BackupDirectory place) throws IOException {
-    notes().requireMounted(place.target().address());
+  private String usable(BackupDirectory backups) throws IOException {
+    notes().requireMounted(backups.target().address());
     try {
-      place.requireWritable();
+      backups.requireWritable();
     } catch (ToyctlException e) {
       // Keep running if the proxy has refused the login. If this process exited, systemd would
       // restart it, and the refused password would be sent again every few seconds.
@@ -154,10 +154,10 @@ public final class FollowCommand extends ToyctlCommand implements BackupUpdater.
       }
       warn("the copy falls behind: " + FailureText.reasonWithPath(e));
     }
-    return place.target().address();
+    return backups.target().address();
   }
 
-  private CopyNote round(BackupNotes.Work<Moment> copy, CopyNote before)
+  private CopyNote round(BackupNotes.Work<RestorePoint> copy, CopyNote before)
       throws InterruptedException {
     CopyNote after;
     long begunMs = System.currentTimeMillis();
@@ -186,10 +186,10 @@ public final class FollowCommand extends ToyctlCommand implements BackupUpdater.
   }
 
   private void tidyIfFull() throws InterruptedException {
-    try (BackupDirectory place = open()) {
-      if (place.isFull() && nextTidying.passed()) {
+    try (BackupDirectory backups = open()) {
+      if (backups.isFull() && nextTidying.passed()) {
         nextTidying = Deadline.in(REMINDER);
-        var _ = making.makeRoom(context, place, context.settings().load());
+        var _ = making.makeRoom(context, backups, context.settings().load());
       }
     } catch (IOException | RuntimeException _) {
       // Ignored. The caller has already reported that the round failed, and the next round tries
@@ -218,34 +218,37 @@ public final class FollowCommand extends ToyctlCommand implements BackupUpdater.
   }
 
   @Override
-  public BackupFiles create(BackupDirectory place, StoreConfig config)
+  public BackupFiles create(BackupDirectory backups, StoreConfig config)
       throws IOException, InterruptedException {
     BackupFiles created =
-        BackupMaking.noted(
-            context, place, () -> making.create(context, place, config, config, Long.MAX_VALUE));
-    making.deleteOld(context, place, created);
+        BackupMaking.recordingOutcome(
+            context,
+            backups,
+            () -> making.create(context, backups, config, config, Long.MAX_VALUE));
+    making.deleteOld(context, backups, created);
     return created;
   }
 
   @Override
-  public void join(BackupDirectory place, BackupNotes.Work<BackupFiles> join)
+  public void join(BackupDirectory backups, BackupNotes.Work<BackupFiles> join)
       throws IOException, InterruptedException {
     making.deleteOld(
         context,
-        place,
-        BackupMaking.noted(
+        backups,
+        BackupMaking.recordingOutcome(
             context,
-            place,
-            () -> making.withRoom(context, place, context.settings().load(), join)));
+            backups,
+            () -> making.withRoom(context, backups, context.settings().load(), join)));
   }
 
   @Override
-  public void following(BackupDirectory place, Moment moment) {
-    notes().requireMounted(place.target().address());
-    if (!BackupDirectory.name(moment.backup()).equals(notes().lastIn(place.target().address()))) {
-      notes().succeeded(place, moment.backup());
+  public void following(BackupDirectory backups, RestorePoint restorePoint) {
+    notes().requireMounted(backups.target().address());
+    if (!BackupDirectory.name(restorePoint.backup())
+        .equals(notes().lastIn(backups.target().address()))) {
+      notes().succeeded(backups, restorePoint.backup());
     }
-    output.progress("following the store in " + place.shown(moment.backup().directory()));
+    output.progress("following the store in " + backups.shown(restorePoint.backup().directory()));
   }
 
   @Override
@@ -254,8 +257,8 @@ public final class FollowCommand extends ToyctlCommand implements BackupUpdater.
   }
 
   @Override
-  public boolean compare(BackupDirectory place) throws InterruptedException {
-    return new LossWatch(context, place, true).warn(this::warn);
+  public boolean compare(BackupDirectory backups) throws InterruptedException {
+    return new LossWatch(context, backups, true).warn(this::warn);
   }
 
   @Override

@@ -6,8 +6,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import toystore.backup.BackupDirectory;
 import toystore.backup.BackupNotes;
-import toystore.backup.MomentChoice;
 import toystore.backup.NoBackupException;
+import toystore.backup.RestorePointChoice;
 import toystore.internal.call.CatalogCalls;
 import toystore.internal.call.Encoded;
 import toystore.internal.codec.Json;
@@ -37,7 +37,7 @@ final class HealBackup {
     int with(@Nullable BackupFiles backup) throws IOException, InterruptedException;
   }
 
-  @Mixin private final BackupPlace directory = new BackupPlace();
+  @Mixin private final TargetOptions directory = new TargetOptions();
 
   @Option(
       names = "--backup",
@@ -65,14 +65,14 @@ final class HealBackup {
       }
       return heal.with(null);
     }
-    directory.defaultTo(BackupState.read(context.dataDirectory()).create().place());
+    directory.defaultTo(BackupState.read(context.dataDirectory()).create().target());
     return directory.use(
         context,
-        place ->
+        backups ->
             heal.with(
                 find(
                     context,
-                    place,
+                    backups,
                     named,
                     new Rescues(config, context.dataDirectory()).healsBothGroups())));
   }
@@ -87,15 +87,15 @@ final class HealBackup {
    *     it is also an error if it is unclear which backup is the right one
    */
   private @Nullable BackupFiles find(
-      CommandContext context, BackupDirectory place, boolean named, boolean givesRows)
+      CommandContext context, BackupDirectory backups, boolean named, boolean givesRows)
       throws InterruptedException {
     try {
       BackupFiles backup =
           backupName != null
-              ? place.find(backupName)
-              : new MomentChoice(place)
+              ? backups.find(backupName)
+              : new RestorePointChoice(backups)
                   .newestOrOwn(
-                      BackupNotes.ofCreate(context.dataDirectory(), place.warnings()), "using");
+                      BackupNotes.ofCreate(context.dataDirectory(), backups.warnings()), "using");
       context.output().progress("comparing with the backup of " + backup.manifest().created());
       return backup;
     } catch (ToyctlException e) {
@@ -104,7 +104,7 @@ final class HealBackup {
         throw new ToyctlException(
             e.exitCode(), e.what(), e.why() + ". " + Rescues.OTHER_BACKUP, "toyctl heal --help", e);
       }
-      place.warnings().accept("healing without a backup, which --dir can name: " + e.why());
+      backups.warnings().accept("healing without a backup, which --dir can name: " + e.why());
       return null;
     }
   }

@@ -100,7 +100,7 @@ public final class HealCommand extends ToyctlCommand {
     }
     Node wanted = nodes.getFirst();
     Rescues rescues = new Rescues(config, data);
-    if (rescues.needsCopies(wanted)) {
+    if (rescues.needsBackupAndRestore(wanted)) {
       throw new ToyctlException(
           ExitCode.USAGE,
           wanted.name() + " cannot be healed in place",

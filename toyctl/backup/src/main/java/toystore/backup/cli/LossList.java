@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import toystore.backup.BackupNotes;
 import toystore.backup.DroppedSales;
-import toystore.backup.Moment;
 import toystore.backup.MoneyRows;
+import toystore.backup.RestorePoint;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.DataText;
 import toystore.toyctl.cli.context.Plural;
@@ -141,7 +141,7 @@ public record LossList(CommandContext context, DroppedSales sales) {
   }
 
   /** Returns the latest of these restore points. The list cannot contain sales after its time. */
-  public static Moment last(List<Moment> ends) {
+  public static RestorePoint last(List<RestorePoint> ends) {
     return Collections.max(ends, Comparator.comparingLong(end -> end.state().timeMs()));
   }
 }

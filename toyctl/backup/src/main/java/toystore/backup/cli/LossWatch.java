@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
 import toystore.backup.BackupDirectory;
 import toystore.backup.BackupNotes;
 import toystore.backup.DroppedSales;
-import toystore.backup.LeftBehind;
+import toystore.backup.LossFinder;
 import toystore.backup.LossProof;
-import toystore.backup.Moment;
+import toystore.backup.RestorePoint;
 import toystore.backup.SalesStop;
-import toystore.backup.place.BackupTarget;
+import toystore.backup.targets.BackupTarget;
 import toystore.internal.message.OrderHead;
 import toystore.internal.text.FailureText;
 import toystore.productfile.TimeText;
@@ -42,18 +42,18 @@ import toystore.toyctl.cluster.ToyctlException;
  *     commands that create backups do so, because a trial restore into another data directory must
  *     leave the backups unchanged
  */
-public record LossWatch(CommandContext context, BackupDirectory place, boolean marks) {
+public record LossWatch(CommandContext context, BackupDirectory directory, boolean marks) {
   /**
    * How long the start of a store waits for the backups to be listed. The wait is short, because
    * their disk may hang.
    */
-  private static final Duration FOR_DISK = Duration.ofSeconds(10);
+  private static final Duration LISTING_TIMEOUT = Duration.ofSeconds(10);
 
   /**
    * How much longer the start waits for the comparison once the backups were listed. Large backups
    * take long to read.
    */
-  private static final Duration FOR_ROWS = Duration.ofMinutes(5);
+  private static final Duration COMPARISON_TIMEOUT = Duration.ofMinutes(5);
 
   /**
    * The result of a comparison.
@@ -63,7 +63,8 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
    *     {@link LossProof#confirmed}
    * @param list the sales that the store lacks
    */
-  public record Found(List<Moment> ends, List<Moment> confirmed, LossList list, LossProof proof) {}
+  public record Found(
+      List<RestorePoint> ends, List<RestorePoint> confirmed, LossList list, LossProof proof) {}
 
   /**
    * Returns the directory of this host's last backup, or else the default directory if that exists.
@@ -71,7 +72,7 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
    * has no credentials for it.
    */
   private static @Nullable String lastFolder(CommandContext context) {
-    String last = BackupState.read(context.dataDirectory()).create().place();
+    String last = BackupState.read(context.dataDirectory()).create().target();
     String usual = context.dataDirectory().toAbsolutePath().normalize() + "-backups";
     if (last == null) {
       return Files.exists(Path.of(usual)) ? usual : null;
@@ -108,16 +109,17 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
             .daemon()
             .start(() -> {
               if (folder != null && Files.isReadable(Path.of(folder))) {
-                try (var place = new BackupDirectory(Path.of(folder), _ -> {})) {
-                  answered.set(!place.all().isEmpty());
-                  var _ = new LossWatch(context, place, false).warn(context.output()::warn);
+                try (var directory = new BackupDirectory(Path.of(folder), _ -> {})) {
+                  answered.set(!directory.all().isEmpty());
+                  var _ = new LossWatch(context, directory, false).warn(context.output()::warn);
                 } catch (IOException | InterruptedException _) {
                   // Nothing to clean up: the directory is closed already. If this thread was
                   // interrupted, the code below warns that the comparison was given up.
                 }
               }
             });
-    if (!comparison.join(FOR_DISK) && !(answered.get() && comparison.join(FOR_ROWS))) {
+    if (!comparison.join(LISTING_TIMEOUT)
+        && !(answered.get() && comparison.join(COMPARISON_TIMEOUT))) {
       comparison.interrupt();
       context
           .output()
@@ -134,8 +136,8 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
   public boolean warn(Consumer<String> warnings) throws InterruptedException {
     try {
       LossNote noted = noted();
-      if (!place.all().isEmpty()) {
-        List<Moment> ends = ends();
+      if (!directory.all().isEmpty()) {
+        List<RestorePoint> ends = ends();
         if (noted == null || !noted.weighed() || !noted.moments().equals(names(ends))) {
           Found found = list(ends);
           noted = note(found, stopIfProven(found));
@@ -150,7 +152,7 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
         throw new InterruptedException();
       }
       warnings.accept(
-          place.shown(
+          directory.shown(
               "the store was not compared with its backups: " + FailureText.reasonWithPath(e)));
       return false;
     } finally {
@@ -171,7 +173,7 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
     } catch (IOException e) {
       context
           .output()
-          .warn("sales were not stopped: " + place.shown(FailureText.reasonWithPath(e)));
+          .warn("sales were not stopped: " + directory.shown(FailureText.reasonWithPath(e)));
       return false;
     }
   }
@@ -179,7 +181,7 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
   private LossProof proof() {
     StoreConfig config = context.settings().load();
     return new LossProof(
-        place, notes(), config, context.clients().nodes(config), context.timeout());
+        directory, notes(), config, context.clients().nodes(config), context.timeout());
   }
 
   static SalesStop salesStop(CommandContext context) {
@@ -192,14 +194,14 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
    * the restore points whose loss is known, because the store's own restore listed it or an
    * operator accepted it.
    */
-  public List<Moment> ends() throws IOException, InterruptedException {
+  public List<RestorePoint> ends() throws IOException, InterruptedException {
     StoreConfig config = context.settings().load();
-    List<Moment> ends =
+    List<RestorePoint> ends =
         new ArrayList<>(
-            new LeftBehind(place)
+            new LossFinder(directory)
                 .byStore(config, context.clients().nodes(config), context.timeout()));
     List<OrderHead> heads = notes().listed();
-    List<Moment> listed =
+    List<RestorePoint> listed =
         ends.stream().filter(end -> heads.stream().anyMatch(end.head()::hasSameRows)).toList();
     mark(listed);
     ends.removeAll(listed);
@@ -211,32 +213,32 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
    * lacks only sales that were already listed for the operator, and internal journal records. The
    * loss of these restore points then counts as known.
    */
-  public Found list(List<Moment> ends) throws IOException, InterruptedException {
+  public Found list(List<RestorePoint> ends) throws IOException, InterruptedException {
     Set<String> known = ends.isEmpty() ? Set.of() : notes().knownRows();
-    DroppedSales news = sales(ends, known);
+    DroppedSales unlisted = sales(ends, known);
     LossProof proof = proof();
-    if (news.isEmpty()) {
+    if (unlisted.isEmpty()) {
       mark(ends);
-      return new Found(List.of(), List.of(), new LossList(context, news), proof);
+      return new Found(List.of(), List.of(), new LossList(context, unlisted), proof);
     }
     // Include the sales that were listed before. To choose between the store and the backup, the
     // operator needs to see the whole difference.
-    DroppedSales all = known.isEmpty() ? news : sales(ends, Set.of());
+    DroppedSales all = known.isEmpty() ? unlisted : sales(ends, Set.of());
     return new Found(ends, proof.confirmed(ends), new LossList(context, all), proof);
   }
 
-  private DroppedSales sales(List<Moment> ends, Set<String> known)
+  private DroppedSales sales(List<RestorePoint> ends, Set<String> known)
       throws IOException, InterruptedException {
     StoreConfig config = context.settings().load();
     return ends.isEmpty()
         ? DroppedSales.NONE
-        : new LeftBehind(place, notes()::stillComparing)
+        : new LossFinder(directory, notes()::stillComparing)
             .sales(ends, known, config, context.clients().nodes(config), context.timeout());
   }
 
-  private void mark(List<Moment> known) throws IOException, InterruptedException {
+  private void mark(List<RestorePoint> known) throws IOException, InterruptedException {
     if (marks) {
-      new LeftBehind(place).accept(known);
+      new LossFinder(directory).accept(known);
     }
   }
 
@@ -250,7 +252,7 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
    */
   @Nullable LossNote noted() {
     LossNote note = LossNote.read(context.dataDirectory());
-    return note != null && List.of("", place.target().address()).contains(note.place())
+    return note != null && List.of("", directory.target().address()).contains(note.place())
         ? note
         : null;
   }
@@ -269,7 +271,7 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
           .warn(
               "from now on, each write to order " + firstOrder + " or a later one needs its proof");
     }
-    new LeftBehind(place).accept(found.ends());
+    new LossFinder(directory).accept(found.ends());
     notes().noteKnown(found.list().sales());
     forget();
   }
@@ -298,7 +300,7 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
       return null;
     }
     LossNote note =
-        new LossNote(place.target().address(), names(found.ends()), warning(found), weighed);
+        new LossNote(directory.target().address(), names(found.ends()), warning(found), weighed);
     notes().note(note);
     return note;
   }
@@ -308,14 +310,15 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
    * the operator can do.
    */
   private String warning(Found found) {
-    Moment last = LossList.last(found.confirmed().isEmpty() ? found.ends() : found.confirmed());
+    RestorePoint last =
+        LossList.last(found.confirmed().isEmpty() ? found.ends() : found.confirmed());
     Path file =
         context
             .dataDirectory()
             .toAbsolutePath()
             .resolve("missing-sales-" + BackupDirectory.name(last.backup()) + ".csv");
     String lost = found.list().summary() + found.list().save(file);
-    String accept = "'toyctl backup compare --accept " + placeOptions() + "'";
+    String accept = "'toyctl backup compare --accept " + targetOptions() + "'";
     if (found.confirmed().isEmpty()) {
       return "the backup "
           + last.name()
@@ -327,19 +330,20 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
     List<String> lines = new ArrayList<>();
     lines.add(
         "the store has gone back in time, or was replaced. It lacks what its backup has: " + lost);
-    found.list().warnings().forEach(text -> lines.add(place.shown(text)));
+    found.list().warnings().forEach(text -> lines.add(directory.shown(text)));
     Instant end = found.list().sales().completeUntil(last.state().timeMs());
     String shown = TimeText.format(end, context.settings().load().zoneId());
     lines.add("sales after " + shown + " may be lost too, and are on no list");
     lines.add(
-        "either return to the backup, which drops and lists what was sold since: " + wayBack(last));
+        "either return to the backup, which drops and lists what was sold since: "
+            + restoreInstructions(last));
     lines.add("or keep this store, and settle with those buyers: " + accept);
     lines.add("if the backup is that of a trial, move it away before you accept");
     return String.join("\n  ", lines);
   }
 
   private boolean hasBackupsOf(LossNote note) throws IOException {
-    List<String> present = place.all().stream().map(BackupDirectory::name).toList();
+    List<String> present = directory.all().stream().map(BackupDirectory::name).toList();
     return note.moments().stream()
         .allMatch(
             name -> present.contains(name) || present.contains(name.replaceFirst("\\+\\d+$", "")));
@@ -349,15 +353,15 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
    * Returns the instructions for returning the store to a restore point. They begin with a backup
    * of the present store. The restore needs that backup to list the sales that it drops.
    */
-  private String wayBack(Moment moment) {
+  private String restoreInstructions(RestorePoint restorePoint) {
     StoreConfig config = context.settings().load();
-    String from = Rescues.word(moment.name()) + " " + placeOptions();
+    String from = Rescues.shellEscape(restorePoint.name()) + " " + targetOptions();
     return config.nodes().stream().map(Node::host).distinct().count() > 1
         ? "make a backup, stop the store or its service on each host, move its data away, and run 'toyctl backup restore "
             + from
             + "' there"
         : "'"
-            + new Rescues(config, context.dataDirectory()).saveAndRestore(placeOptions(), from)
+            + new Rescues(config, context.dataDirectory()).saveAndRestore(targetOptions(), from)
             + "'. With systemd, stop and start the service in place of down and up";
   }
 
@@ -365,14 +369,14 @@ public record LossWatch(CommandContext context, BackupDirectory place, boolean m
    * Returns the options that select this target, for a suggested command that a message prints
    * within single quotes.
    */
-  public String placeOptions() {
-    String address = place.target().address();
+  public String targetOptions() {
+    String address = directory.target().address();
     return "--dir "
-        + Rescues.word(address)
+        + Rescues.shellEscape(address)
         + (BackupTarget.isBucket(address) ? " --credentials FILE" : "");
   }
 
-  private static List<String> names(List<Moment> ends) {
-    return ends.stream().map(Moment::name).toList();
+  private static List<String> names(List<RestorePoint> ends) {
+    return ends.stream().map(RestorePoint::name).toList();
   }
 }

@@ -17,10 +17,10 @@ import toystore.backup.BackupNotes;
 import toystore.backup.BackupRestorer;
 import toystore.backup.BackupSettings;
 import toystore.backup.DroppedSales;
-import toystore.backup.LeftBehind;
-import toystore.backup.Moment;
+import toystore.backup.LossFinder;
 import toystore.backup.MoneyRows;
 import toystore.backup.OtherHistories;
+import toystore.backup.RestorePoint;
 import toystore.backup.cli.BackupCommand.Backup;
 import toystore.internal.stored.backup.BackupFiles;
 import toystore.internal.stored.journal.RestoreEffects;
@@ -47,7 +47,7 @@ public final class RestoreCommand extends ToyctlCommand {
   private static final String CHANGES_LOST =
       "changes of products after the backup are lost; repeat them, above all prices and limits, and changes of pools and sale times";
 
-  @Mixin private final MomentOption which = new MomentOption();
+  @Mixin private final RestorePointOption which = new RestorePointOption();
 
   @Option(
       names = "--catalog",
@@ -63,7 +63,7 @@ public final class RestoreCommand extends ToyctlCommand {
               + " converts no amount and moves no evening.")
   private boolean newZoneOrCurrency;
 
-  @Mixin private final BackupPlace directory = new BackupPlace();
+  @Mixin private final TargetOptions directory = new TargetOptions();
 
   /**
    * The JSON output. With {@code --catalog}, the lists of closed checkouts and of tokens are empty,
@@ -83,7 +83,7 @@ public final class RestoreCommand extends ToyctlCommand {
     return directory.use(context, this::restore);
   }
 
-  private int restore(BackupDirectory place) throws IOException, InterruptedException {
+  private int restore(BackupDirectory backups) throws IOException, InterruptedException {
     long begin = System.nanoTime();
     Path data = context.dataDirectory();
     context.interruption().interruptThisThread();
@@ -97,35 +97,37 @@ public final class RestoreCommand extends ToyctlCommand {
       BackupRestorer restorer =
           new BackupRestorer(config, context.configFile(), context.distribution());
       NodeClient client = context.clients().nodes(config);
-      files = which.choose(context, place, restorer.ownBackups(client, context.timeout())).files();
+      files =
+          which.choose(context, backups, restorer.ownBackups(client, context.timeout())).files();
       announce(files);
       replicas = restorer.restoreCatalog(files, data, client, context.timeout());
       report = new RestoreReport(List.of(), 0, List.of(), List.of(CHANGES_LOST));
     } else {
       long begunMs = System.currentTimeMillis();
-      files = which.choose(context, place, all -> all).files();
+      files = which.choose(context, backups, all -> all).files();
       announce(files);
       // Restoring the newest restore point drops no sales. If another backup had more, choose()
       // would already have failed.
-      List<Moment> ends = which.isNewest() ? List.of() : new LeftBehind(place).byRestoring(files);
-      dropped = DroppedSales.byRestoring(files, place, ends);
+      List<RestorePoint> ends =
+          which.isNewest() ? List.of() : new LossFinder(backups).byRestoring(files);
+      dropped = DroppedSales.byRestoring(files, backups, ends);
       Path settings = BackupSettings.forRestore(files, context.configFile(), output::warn);
       StoreConfig config =
           BackupSettings.keepingMeaning(
               files, context.settings().newStore(settings), newZoneOrCurrency);
-      OtherHistories later = new OtherHistories(files, place);
+      OtherHistories later = new OtherHistories(files, backups);
       replicas =
           new BackupRestorer(config, settings, context.distribution())
               .restore(files, data, later::saveChanges);
       long orders = files.manifest().orders().count();
       report = RestoreReport.of(later.effects(), orders, config, "after the backup", later);
-      BackupCommand.notes(context).succeeded(place, files);
+      BackupCommand.notes(context).succeeded(backups, files);
       Instant lastSale = BackupHistory.lastSale(files);
       output.warn(
           "the store has no sales"
               + (lastSale == null ? "" : " after " + TimeText.format(lastSale, config.zoneId()))
               + "; compare later payments with the orders");
-      tell(new LossList(context, dropped), ends, place, data, config.zoneId());
+      listDroppedSales(new LossList(context, dropped), ends, backups, data, config.zoneId());
       // Record the restore only after its list of dropped sales is saved. Once this note exists, a
       // comparison with the backups stops the store's sales for any lost sale that the restore has
       // not listed. So a restore that is killed before it has saved its list must leave no note.
@@ -139,7 +141,7 @@ public final class RestoreCommand extends ToyctlCommand {
       }
     }
     report.print(output);
-    Backup backup = Backup.of(place, files);
+    Backup backup = Backup.of(backups, files);
     output.outcome(
         new Restored(
             backup,
@@ -166,13 +168,13 @@ public final class RestoreCommand extends ToyctlCommand {
   /**
    * Lists the sales that the restore drops, and records that the operator has received this list.
    */
-  private void tell(
-      LossList list, List<Moment> ends, BackupDirectory place, Path data, ZoneId zone) {
+  private void listDroppedSales(
+      LossList list, List<RestorePoint> ends, BackupDirectory backups, Path data, ZoneId zone) {
     if (!list.sales().isEmpty()) {
       output.warn(
           "the restore drops " + list.summary() + list.save(data.resolve(DataWipe.DROPPED_SALES)));
-      list.warnings().forEach(place.warnings());
-      Moment last = LossList.last(ends);
+      list.warnings().forEach(backups.warnings());
+      RestorePoint last = LossList.last(ends);
       output.warn(
           "the list ends at "
               + TimeText.format(list.sales().completeUntil(last.state().timeMs()), zone)

@@ -102,7 +102,7 @@ public final class LastHost {
    * Returns whether the data directory contains only replicas that no longer belong to the store,
    * because a recovery on another host has listed them as lost.
    */
-  public static boolean isLeftBehind(StoreConfig config, Path data) {
+  public static boolean hasOnlyLostReplicas(StoreConfig config, Path data) {
     return withFiles(config.nodes(), data).isEmpty()
         && !withFiles(config.topology().changes().lostNodes(), data).isEmpty();
   }

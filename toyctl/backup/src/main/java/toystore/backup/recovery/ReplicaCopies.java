@@ -98,7 +98,7 @@ public final class ReplicaCopies {
     new StartObstacles(data).requireOneHistory(config);
     List<Node> replicas =
         LastHost.withFiles(
-            LastHost.isLeftBehind(config, data)
+            LastHost.hasOnlyLostReplicas(config, data)
                 ? config.topology().changes().lostNodes()
                 : config.nodes(),
             data);
@@ -138,7 +138,7 @@ public final class ReplicaCopies {
   private long committedIndex(LastHost host, List<Node> orders, NodeLauncher launcher)
       throws IOException, InterruptedException {
     int members = config.nodes(Role.ORDER).size();
-    boolean hasAll = orders.size() == members && !LastHost.isLeftBehind(config, data);
+    boolean hasAll = orders.size() == members && !LastHost.hasOnlyLostReplicas(config, data);
     if (hasAll && members == 1) {
       return Long.MAX_VALUE;
     }

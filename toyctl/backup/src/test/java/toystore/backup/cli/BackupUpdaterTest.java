@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.backup.BackupUpdater;
-import toystore.backup.Moment;
+import toystore.backup.RestorePoint;
 import toystore.internal.stored.backup.BackupManifest.OrderFile;
 import toystore.internal.stored.calloff.CallOffChoices;
 import toystore.internal.stored.checkout.RequestKey;
@@ -45,7 +45,7 @@ class BackupUpdaterTest extends FakeFollowedStore {
     sell(updater, 7);
     LongStream.range(2, 7).forEach(this::price);
     append(new JournalEntry.Begun());
-    Moment last = sell(updater, 4);
+    RestorePoint last = sell(updater, 4);
     paths.clear();
 
     assertThat(updater.copy().name()).isEqualTo(last.name());
@@ -86,7 +86,7 @@ class BackupUpdaterTest extends FakeFollowedStore {
   @DisplayName("The follower outlasts a failover, and copies no damaged row")
   void failures() throws Exception {
     BackupUpdater updater = updater();
-    Moment first = sell(updater, 3);
+    RestorePoint first = sell(updater, 3);
     leader = "none";
     assertThatThrownBy(() -> sell(updater, 2)).hasMessageContaining("no leader answers");
     leader = "order-1";
@@ -122,11 +122,11 @@ class BackupUpdaterTest extends FakeFollowedStore {
   void forks() throws Exception {
     BackupUpdater oldHost = updater();
     sell(oldHost, 1);
-    Moment lost = sell(oldHost, 2);
+    RestorePoint lost = sell(oldHost, 2);
     append(new JournalEntry.Restored());
     place(2, "restored");
     process = new UUID(2, 2);
-    Moment restored = updater().copy();
+    RestorePoint restored = updater().copy();
     assertThat(base(restored)).isNotEqualTo(base(lost));
     assertHasAll(null);
     List<LoggedOrder> ofRestored = List.copyOf(orders);
@@ -134,7 +134,7 @@ class BackupUpdaterTest extends FakeFollowedStore {
     journal.removeLast();
     orders.subList(3, 5).clear();
     process = new UUID(3, 3);
-    Moment returned = sell(oldHost, 4);
+    RestorePoint returned = sell(oldHost, 4);
 
     assertThat(base(returned)).isEqualTo(base(lost));
     assertHasAll(returned.name());
@@ -151,7 +151,7 @@ class BackupUpdaterTest extends FakeFollowedStore {
     BackupUpdater updater = updater();
     sell(updater, 1);
     price(1);
-    Moment before = sell(updater, 1);
+    RestorePoint before = sell(updater, 1);
     prices.clear();
     changedMs++;
     price(2);
@@ -166,7 +166,7 @@ class BackupUpdaterTest extends FakeFollowedStore {
   void earlierTime() throws Exception {
     BackupUpdater updater = updater();
     sell(updater, 1);
-    Moment wanted = sell(updater, 2);
+    RestorePoint wanted = sell(updater, 2);
     var start = new PoolCalledOff.Start(1, true, 0, 0);
     append(
         new PoolCalledOff(
@@ -202,7 +202,7 @@ class BackupUpdaterTest extends FakeFollowedStore {
       "A bad piece stops a restore, which names it, and the next follower begins a new base")
   void badPiece(String fault) throws Exception {
     BackupUpdater updater = updater();
-    Moment intact = sell(updater, 1);
+    RestorePoint intact = sell(updater, 1);
     String bad = file(sell(updater, 1));
     if (!fault.equals("last")) {
       sell(updater, 1);
@@ -234,7 +234,7 @@ class BackupUpdaterTest extends FakeFollowedStore {
   @DisplayName("A running follower notices that files of its backup are gone, and makes a new one")
   void deleted(String part) throws Exception {
     BackupUpdater updater = updater();
-    Moment first = sell(updater, 2);
+    RestorePoint first = sell(updater, 2);
     sell(updater, 1);
     delete(base(first) + part);
     place(1, "a");
@@ -251,10 +251,10 @@ class BackupUpdaterTest extends FakeFollowedStore {
     sell(updater, 6);
     price(3);
     sell(updater, 6);
-    Moment third = sell(updater, 1);
+    RestorePoint third = sell(updater, 1);
     requested.clear();
 
-    Moment joined = awaitNewBase(updater, third);
+    RestorePoint joined = awaitNewBase(updater, third);
 
     assertThat(requested).allMatch(after -> after == 11 || after == -1);
     assertThat(joined.backup().manifest().orders().files())

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.backup.BackupDirectory;
-import toystore.backup.place.FakeBucket;
+import toystore.backup.targets.FakeBucket;
 import toystore.internal.stored.journal.JournalEntry;
 import toystore.toyctl.cli.CliHarness;
 

@@ -23,7 +23,7 @@ import toystore.backup.BackupCreator;
 import toystore.backup.BackupDirectory;
 import toystore.backup.BackupNotes;
 import toystore.backup.BackupUpdater;
-import toystore.backup.Moment;
+import toystore.backup.RestorePoint;
 import toystore.client.internal.ApiHttpClient;
 import toystore.db.log.files.DurableFiles;
 import toystore.internal.codec.Json;
@@ -226,7 +226,7 @@ abstract class FakeFollowedStore extends FakeBackupSource {
     Duration timeout = Duration.ofSeconds(5);
     var updater =
         new BackupUpdater(
-            new BackupUpdater.Surroundings() {
+            new BackupUpdater.Environment() {
               @Override
               public StoreConfig connect() {
                 return cli.config();
@@ -260,7 +260,7 @@ abstract class FakeFollowedStore extends FakeBackupSource {
               }
 
               @Override
-              public void following(BackupDirectory place, Moment moment) {}
+              public void following(BackupDirectory place, RestorePoint moment) {}
 
               @Override
               public boolean compare(BackupDirectory place) {
@@ -278,9 +278,9 @@ abstract class FakeFollowedStore extends FakeBackupSource {
     return updater;
   }
 
-  Moment sell(BackupUpdater updater, int count) throws Exception {
+  RestorePoint sell(BackupUpdater updater, int count) throws Exception {
     place(count, "a");
-    Moment moment = updater.copy();
+    RestorePoint moment = updater.copy();
     while (System.currentTimeMillis() <= moment.state().timeMs()) {
       Thread.onSpinWait();
     }
@@ -306,15 +306,15 @@ abstract class FakeFollowedStore extends FakeBackupSource {
     }
   }
 
-  static String base(Moment moment) {
+  static String base(RestorePoint moment) {
     return BackupDirectory.name(moment.backup());
   }
 
-  static String file(Moment moment) {
-    return base(moment) + "/pieces/000000/00000000" + moment.piece() + ".jsonl.gz";
+  static String file(RestorePoint moment) {
+    return base(moment) + "/pieces/000000/00000000" + moment.increment() + ".jsonl.gz";
   }
 
-  static Moment awaitNewBase(BackupUpdater updater, Moment old) {
+  static RestorePoint awaitNewBase(BackupUpdater updater, RestorePoint old) {
     return await()
         .pollInSameThread()
         .ignoreExceptions()

@@ -25,8 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import toystore.backup.BackupDirectory;
 import toystore.backup.BackupNotes;
 import toystore.backup.BackupUpdater;
-import toystore.backup.Moment;
-import toystore.backup.MomentChoice;
+import toystore.backup.RestorePoint;
+import toystore.backup.RestorePointChoice;
 import toystore.internal.codec.Sha256;
 import toystore.internal.stored.backup.BackupFiles;
 import toystore.internal.stored.journal.JournalEntry;
@@ -52,7 +52,7 @@ class LostSalesTest extends FakeFollowedStore {
   private BackupFiles at(String time) throws Exception {
     BackupDirectory place = openPlace();
     opened.add(place);
-    return new MomentChoice(place)
+    return new RestorePointChoice(place)
         .choose(null, Instant.parse(time).toEpochMilli(), all -> all)
         .files();
   }
@@ -63,7 +63,7 @@ class LostSalesTest extends FakeFollowedStore {
     BackupUpdater updater = updater();
     sell(updater, 2);
     restore();
-    Moment lost = sell(updater, 3);
+    RestorePoint lost = sell(updater, 3);
     Instant lastSale = Instant.ofEpochMilli(orders.getLast().placedAtMs());
     goBack(2, 1);
     place(4, "again");
@@ -129,7 +129,7 @@ class LostSalesTest extends FakeFollowedStore {
         moveToOtherPorts(create());
       }
       case "damage" -> {
-        Moment damagedEnd = sell(updater, 1);
+        RestorePoint damagedEnd = sell(updater, 1);
         sell(updater, 2);
         store(file(damagedEnd), new byte[9]);
       }
@@ -179,7 +179,7 @@ class LostSalesTest extends FakeFollowedStore {
     BackupUpdater updater = updater();
     sell(updater, 2);
     restore();
-    Moment lost = sell(updater, 3);
+    RestorePoint lost = sell(updater, 3);
     goBack(2, 1);
     place(soldSince, "again");
     pause();
@@ -313,7 +313,7 @@ class LostSalesTest extends FakeFollowedStore {
   @DisplayName("Sales that an operator has got on a list are no news in a second place")
   void secondPlace(String listedBy) throws Exception {
     BackupUpdater updater = updater();
-    Moment kept = sell(updater, 2);
+    RestorePoint kept = sell(updater, 2);
     restore();
     sell(updater, 1);
     createElsewhere();
@@ -337,7 +337,7 @@ class LostSalesTest extends FakeFollowedStore {
   @DisplayName("A sale that only a second place has stops the store after a restore")
   void secondPlaceHasMore() throws Exception {
     BackupUpdater updater = updater();
-    Moment kept = sell(updater, 2);
+    RestorePoint kept = sell(updater, 2);
     sell(updater, 1);
     place(1, "a");
     createElsewhere();
@@ -442,9 +442,9 @@ class LostSalesTest extends FakeFollowedStore {
       "Each restore lists the sales of the store as it last ran, and a trial changes nothing")
   void secondRestore() throws Exception {
     BackupUpdater first = updater();
-    Moment early = sell(first, 1);
-    Moment tooLate = sell(first, 1);
-    Moment abandoned = sell(first, 6);
+    RestorePoint early = sell(first, 1);
+    RestorePoint tooLate = sell(first, 1);
+    RestorePoint abandoned = sell(first, 6);
     for (int trial = 0; trial < 2; trial++) {
       assertThat(dropped(restore(tooLate.name()), "order"))
           .containsExactly("2", "3", "4", "5", "6", "7");
@@ -455,7 +455,7 @@ class LostSalesTest extends FakeFollowedStore {
     assertThat(abandoned.backup().directory().resolve("dropped")).doesNotExist();
     assertThat(backup("create").err()).as("a listed loss is no news").doesNotContain("gone back");
     place(2, "since");
-    Moment since = updater().copy();
+    RestorePoint since = updater().copy();
 
     assertThat(find(null).manifest().head().hasSameRows(since.head()))
         .as("the history that ran last")
@@ -477,7 +477,7 @@ class LostSalesTest extends FakeFollowedStore {
     BackupUpdater first = updater();
     sell(first, 2);
     price(1);
-    Moment abandoned = sell(first, mistakenSales);
+    RestorePoint abandoned = sell(first, mistakenSales);
     String beforeRestore = pause();
     pause();
     goBack(2, 1);
@@ -502,7 +502,7 @@ class LostSalesTest extends FakeFollowedStore {
   @Test
   @DisplayName("A history whose loss was accepted is restored only by its name")
   void acceptedLoss() throws Exception {
-    Moment lost = sell(updater(), 2);
+    RestorePoint lost = sell(updater(), 2);
     goBack(1, 1);
     assertThat(backup("compare", "--accept").err()).contains("backup create");
 
@@ -514,7 +514,7 @@ class LostSalesTest extends FakeFollowedStore {
   @DisplayName("A host that sells on after its history was given up is noticed")
   void oldHostReturns() throws Exception {
     BackupUpdater oldHost = updater();
-    Moment kept = sell(oldHost, 1);
+    RestorePoint kept = sell(oldHost, 1);
     sell(oldHost, 1);
     restore(kept.name());
     sell(oldHost, 1);
@@ -627,9 +627,9 @@ class LostSalesTest extends FakeFollowedStore {
     BackupUpdater updater = updater();
     sell(updater, 3);
     price(1);
-    Moment old = sell(updater, 4);
+    RestorePoint old = sell(updater, 4);
     assertThat(backup("create").exitCode()).isZero();
-    Moment nightly = sell(updater, 1);
+    RestorePoint nightly = sell(updater, 1);
     assertThat(base(nightly)).isNotEqualTo(base(old));
     Random random = Seeds.random();
     List<Path> files;

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.backup.BackupDirectory;
 import toystore.backup.BackupUpdater;
-import toystore.backup.Moment;
+import toystore.backup.RestorePoint;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.stored.calloff.CallOffChoices;
 import toystore.internal.stored.checkout.RequestKey;
@@ -214,7 +214,7 @@ class ProofOfLossTest extends FakeFollowedStore {
   @DisplayName("Neither the follower nor a backup copies a record that a majority contradicts")
   void differingLeader() throws Exception {
     BackupUpdater updater = updater();
-    Moment agreed = sell(updater, 2);
+    RestorePoint agreed = sell(updater, 2);
     List<Path> files = FileTrees.paths(backups());
     payOut();
     lacking.putAll(Map.of("order-1", 1, "order-2", 1));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import toystore.backup.place.FakeBucket;
+import toystore.backup.targets.FakeBucket;
 import toystore.runtime.notes.BackupState;
 import toystore.toyctl.cli.CliHarness;
 import toystore.toyctl.clock.TestClock;

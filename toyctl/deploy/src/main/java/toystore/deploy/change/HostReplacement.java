@@ -121,7 +121,7 @@ public final class HostReplacement {
       StoreConfig without = config.withChanges(NodeChanges.removing(old));
       if (isReplica) {
         change().leaveGroup(old, deadline);
-        new NodeChangesClient(without, client).dismiss(old);
+        new NodeChangesClient(without, client).notifyRemoved(old);
       }
       config = without;
       new NodeChangesClient(config, client).publish(data);

@@ -67,7 +67,7 @@ public final class NodeChangesClient {
    * engine Ratis would soon close the removed member's Raft log. The node would then halt, together
    * with all nodes that run in the same process.
    */
-  void dismiss(Node removed) throws InterruptedException {
+  void notifyRemoved(Node removed) throws InterruptedException {
     try {
       var _ =
           client.ask(

@@ -116,7 +116,7 @@ public final class ReplicaChange {
               + (names.size() == 1 ? " is not" : " are not"),
           "toyctl start " + String.join(" ", names));
     }
-    if (reachesAllHosts(config, added)) {
+    if (spreadsAutomatically(config, added)) {
       new NodeChangesClient(config, client).publish(data);
     } else {
       recordOnThisHost(added, deadline);
@@ -142,7 +142,7 @@ public final class ReplicaChange {
    * <p>For any other order replica, the user must run the command on each host. In return, its name
    * can be used again after a removal, which {@code NodeChanges} does not allow.
    */
-  public static boolean reachesAllHosts(StoreConfig config, Node replica) {
+  public static boolean spreadsAutomatically(StoreConfig config, Node replica) {
     return replica.role() == Role.CATALOG || config.topology().changes().added().contains(replica);
   }
 
@@ -200,7 +200,7 @@ public final class ReplicaChange {
       List<String> members =
           change("remove", removed, Deadline.in(deadline.atMost(REQUEST_TIMEOUT)));
       DataWipe.node(data, removed.name());
-      if (reachesAllHosts(config, removed)) {
+      if (spreadsAutomatically(config, removed)) {
         new NodeChangesClient(config.withChanges(NodeChanges.removing(removed)), client)
             .publish(data);
       } else {
@@ -290,7 +290,7 @@ public final class ReplicaChange {
     while (client.probe(frontEnd, PROBE_TIMEOUT) instanceof ProbeResult.Answered
         && !knows(frontEnd, added)) {
       if (limitForOtherHosts.passed()
-          && !reachesAllHosts(config, added)
+          && !spreadsAutomatically(config, added)
           && !NodePorts.isLocal(frontEnd)) {
         throw new ToyctlException(
             ExitCode.FAILED,

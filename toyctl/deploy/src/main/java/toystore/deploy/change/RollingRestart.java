@@ -78,7 +78,7 @@ public final class RollingRestart {
    */
   public List<ReadyNode> run(List<Node> nodes, Duration stopTime, Duration startTime)
       throws IOException, InterruptedException {
-    List<List<Node>> units = cluster.restartUnits(nodes);
+    List<List<Node>> units = cluster.restartSets(nodes);
     requireReady(nodes);
     List<ReadyNode> done = new ArrayList<>();
     List<Node> left = new ArrayList<>(nodes);

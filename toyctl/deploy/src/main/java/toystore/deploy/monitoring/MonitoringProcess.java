@@ -58,7 +58,7 @@ final class MonitoringProcess {
 
   /** Returns the address of the running program, or empty if it does not run. */
   Optional<String> url() {
-    return runs.helper(name).filter(run -> run.process().isPresent()).map(RunFile::url);
+    return runs.monitoringProgram(name).filter(run -> run.process().isPresent()).map(RunFile::url);
   }
 
   /**
@@ -66,7 +66,7 @@ final class MonitoringProcess {
    * ended since.
    */
   boolean isWanted() {
-    return runs.helper(name).isPresent();
+    return runs.monitoringProgram(name).isPresent();
   }
 
   /**
@@ -87,7 +87,7 @@ final class MonitoringProcess {
       try (Closeable _ = runs.lock(deadline)) {
         process =
             DetachedProcess.start(command.words(), log, env -> env.putAll(command.environment()));
-        runs.writeHelper(RunFile.of(name, process.toHandle(), url, 0));
+        runs.writeMonitoringProgram(RunFile.of(name, process.toHandle(), url, 0));
       }
       if (awaitReady(process, url, deadline)) {
         return url;
@@ -142,14 +142,14 @@ final class MonitoringProcess {
       return false;
     }
     try (Closeable _ = runs.lock(deadline)) {
-      Optional<ProcessHandle> process = runs.helper(name).flatMap(RunFile::process);
+      Optional<ProcessHandle> process = runs.monitoringProgram(name).flatMap(RunFile::process);
       if (process.isPresent()) {
         boolean _ = process.get().destroy();
         if (!ProcessLiveness.awaitEnd(process.get(), deadline)) {
           boolean _ = process.get().destroyForcibly();
         }
       }
-      runs.deleteHelper(name);
+      runs.deleteMonitoringProgram(name);
       return process.isPresent();
     }
   }

@@ -60,7 +60,7 @@ final class NetworkFaultKinds {
 
   private NetworkFault late(RandomChoices choices) {
     return NetworkFault.bothWays(
-        network, choices.leader(), nodes, LinkConditions.cutAndLate(choices.upTo(MAX_LATE)));
+        network, choices.leader(), nodes, LinkConditions.cutWithExtraDelay(choices.upTo(MAX_LATE)));
   }
 
   private NetworkFault slow(RandomChoices choices) {

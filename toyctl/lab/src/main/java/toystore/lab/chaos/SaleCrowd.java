@@ -40,7 +40,7 @@ final class SaleCrowd {
 
   private final CheckoutChecker check;
   private final PoolLedger ledger;
-  private final int places;
+  private final int seats;
   private final int reservedSeconds;
   private final Random seeds;
   private final Semaphore connections = new Semaphore(CONNECTIONS, true);
@@ -48,13 +48,13 @@ final class SaleCrowd {
   private final AtomicInteger turnsBegun = new AtomicInteger();
   private final AtomicInteger turnsEnded = new AtomicInteger();
   private int buyers;
-  private int atTheDoor;
+  private int buyersWithoutQueue;
 
-  SaleCrowd(CheckoutChecker check, PoolLedger ledger, int places, long seed) {
+  SaleCrowd(CheckoutChecker check, PoolLedger ledger, int seats, long seed) {
     this.check = check;
     this.ledger = ledger;
-    this.places = places;
-    this.reservedSeconds = Math.clamp(places / 200, 2, 15);
+    this.seats = seats;
+    this.reservedSeconds = Math.clamp(seats / 200, 2, 15);
     this.seeds = new Random(seed);
   }
 
@@ -62,15 +62,15 @@ final class SaleCrowd {
    * Returns a hall with the given number of seats, and three kinds of ticket that share these
    * seats. Each kind has enough stock to fill the hall alone.
    */
-  static Venue venue(int places) {
+  static Venue venue(int seats) {
     return new Venue(
         HALL,
         0,
-        Map.of(HALL, new Venue.Capacity(places, LIMIT)),
+        Map.of(HALL, new Venue.Capacity(seats, LIMIT)),
         Map.of(
-            ADULT, new Venue.Ticket(40, places, Map.of(HALL, 1)),
-            REDUCED, new Venue.Ticket(25, places, Map.of(HALL, 1)),
-            FAMILY, new Venue.Ticket(90, places, Map.of(HALL, 3))));
+            ADULT, new Venue.Ticket(40, seats, Map.of(HALL, 1)),
+            REDUCED, new Venue.Ticket(25, seats, Map.of(HALL, 1)),
+            FAMILY, new Venue.Ticket(90, seats, Map.of(HALL, 3))));
   }
 
   /** Starts {@code count} more buyers. */
@@ -88,19 +88,19 @@ final class SaleCrowd {
   }
 
   private void visit(Visitor visitor, int number, Random random) throws InterruptedException {
-    Basket basket = basket("buyer-" + number, wish(random));
+    Basket basket = basket("buyer-" + number, randomLines(random));
     boolean greedy = number % 25 == 0;
     List<@Nullable Checkout> checkouts = new ArrayList<>();
     connections.acquire();
     try {
       if (number % 25 == 1) {
-        checkouts.add(visitor.enter(tab(basket, "without waiting")));
+        checkouts.add(visitor.enter(fromOtherTab(basket, "without waiting")));
       }
       if (greedy) {
         Basket tooMany =
             basket("buyer-" + number, new Basket.Line(FAMILY, 1), new Basket.Line(ADULT, 2));
-        checkouts.add(visitor.enter(tab(tooMany, "too many").waiting()));
-        checkouts.add(visitor.enter(tab(basket, "other tab").waiting()));
+        checkouts.add(visitor.enter(fromOtherTab(tooMany, "too many").waiting()));
+        checkouts.add(visitor.enter(fromOtherTab(basket, "other tab").waiting()));
       }
       checkouts.add(visitor.enter(basket.waiting()));
     } finally {
@@ -110,15 +110,15 @@ final class SaleCrowd {
     for (Checkout checkout : checkouts) {
       if (takeTurn(visitor, checkout, random) && greedy) {
         Basket more =
-            tab(
-                basket("buyer-" + number, wish(random)),
+            fromOtherTab(
+                basket("buyer-" + number, randomLines(random)),
                 "more after " + requireNonNull(checkout).id());
         var _ = takeTurn(visitor, visitor.enter(more.waiting()), random);
       }
     }
   }
 
-  private static Basket.Line[] wish(Random random) {
+  private static Basket.Line[] randomLines(Random random) {
     Basket.Line adult = new Basket.Line(ADULT, 1);
     Basket.Line reduced = new Basket.Line(REDUCED, 1);
     return switch (random.nextInt(10)) {
@@ -141,7 +141,7 @@ final class SaleCrowd {
   /**
    * Returns the basket with another reference, as if its buyer sent it from another browser tab.
    */
-  private static Basket tab(Basket basket, String name) {
+  private static Basket fromOtherTab(Basket basket, String name) {
     return basket.withReference(basket.customer() + " " + name);
   }
 
@@ -159,7 +159,7 @@ final class SaleCrowd {
     try {
       // The sale must end, so every buyer pays after a certain number of turns. A basket has about
       // two seats, so by then the turns have reserved about 1.3 times the seats of the hall.
-      boolean reliable = turn > places * 6 / 10;
+      boolean reliable = turn > seats * 6 / 10;
       Shopper.Fate fate =
           reliable || random.nextBoolean() ? Shopper.Fate.PAYS : Shopper.Fate.any(random);
       visitor.finish(
@@ -177,20 +177,20 @@ final class SaleCrowd {
    * still return seats with a refund.
    */
   boolean isSoldOut() throws InterruptedException {
-    if (ledger.totals().sold() < places) {
+    if (ledger.totals().sold() < seats) {
       return false;
     }
     int ended = turnsEnded.get();
     check.catchUp();
-    return ledger.totals().sold() >= places && turnsBegun.get() == ended;
+    return ledger.totals().sold() >= seats && turnsBegun.get() == ended;
   }
 
   /**
    * Starts a buyer who tries to buy one seat without joining the queue. The store allows this only
    * if no waiting checkout could use the seat.
    */
-  void offerAtTheDoor() {
-    Basket basket = basket("at the door " + ++atTheDoor, new Basket.Line(ADULT, 1));
+  void startBuyerWithoutQueue() {
+    Basket basket = basket("at the door " + ++buyersWithoutQueue, new Basket.Line(ADULT, 1));
     check.start(shopper -> {
       Visitor visitor = new Visitor(shopper, ledger);
       Checkout reserved = visitor.enter(basket);

@@ -11,9 +11,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import toystore.internal.time.Deadline;
+import toystore.lab.check.AdmissionRun;
 import toystore.lab.check.CheckoutChecker;
 import toystore.lab.check.CheckoutLedger;
-import toystore.lab.check.Evening;
 import toystore.lab.check.PoolLedger;
 import toystore.lab.check.Promoter;
 import toystore.lab.check.TicketLedger;
@@ -69,11 +69,11 @@ public final class SaleDemo {
     this.check = check;
     this.ledger = ledger;
     this.tickets = tickets;
-    this.crowd = new SaleCrowd(check, ledger, places(buyers), seed);
+    this.crowd = new SaleCrowd(check, ledger, seats(buyers), seed);
     this.timeline = timeline;
   }
 
-  private static int places(int buyers) {
+  private static int seats(int buyers) {
     return buyers / 10;
   }
 
@@ -87,7 +87,7 @@ public final class SaleDemo {
       throws IOException, InterruptedException {
     WorkloadMonitor monitor = new WorkloadMonitor();
     Violations violations = monitor.violations();
-    Venue venue = SaleCrowd.venue(places(buyers));
+    Venue venue = SaleCrowd.venue(seats(buyers));
     PoolLedger ledger = new PoolLedger(venue, violations);
     TicketLedger tickets = new TicketLedger(venue, violations);
     DrawCheck draw = new DrawCheck(SaleCrowd.HALL, venue.uses());
@@ -145,7 +145,7 @@ public final class SaleDemo {
       return new SaleReport(
           seed,
           buyers,
-          places(buyers),
+          seats(buyers),
           demo.killsMs,
           proof,
           demo.samples,
@@ -243,16 +243,16 @@ public final class SaleDemo {
     awaitArrivals(buyers);
     long mostSold = -1;
     Deadline deadline = Deadline.in(TIMEOUT);
-    Deadline door = Deadline.in(COUNTDOWN);
+    Deadline nextBuyerWithoutQueue = Deadline.in(COUNTDOWN);
     while (!deadline.passed() && !crowd.isSoldOut()) {
       PoolLedger.Totals now = ledger.totals();
       if (now.sold() > mostSold) {
         mostSold = now.sold();
         deadline = Deadline.in(TIMEOUT);
       }
-      if (door.passed() && now.sold() + now.reserved() < places(buyers)) {
-        crowd.offerAtTheDoor();
-        door = Deadline.in(COUNTDOWN);
+      if (nextBuyerWithoutQueue.passed() && now.sold() + now.reserved() < seats(buyers)) {
+        crowd.startBuyerWithoutQueue();
+        nextBuyerWithoutQueue = Deadline.in(COUNTDOWN);
       }
       Thread.sleep(POLL_INTERVAL);
     }
@@ -268,18 +268,19 @@ public final class SaleDemo {
         buyers >= BUYERS_FOR_MORE_KILLS
             ? List.of(Role.ORDER, Role.CATALOG, Role.ORDER)
             : List.of(Role.ORDER);
-    try (Evening evening = new Evening(store.frontEnds(), tickets, violations)) {
+    try (AdmissionRun evening = new AdmissionRun(store.frontEnds(), tickets, violations)) {
       int scans = evening.prepare(seed);
-      timeline.add("the evening begins: " + Evening.DOORS + " doors scan " + scans + " codes");
+      timeline.add(
+          "the evening begins: " + AdmissionRun.SCANNERS + " doors scan " + scans + " codes");
       for (int part = 0; part < kills.size(); part++) {
         String leader = store.awaitLeaderOf(kills.get(part), TIMEOUT);
-        evening.letCome(part, kills.size());
+        evening.startBatch(part, kills.size());
         killAndRestart(kills.get(part), leader);
       }
       TicketLedger.Totals totals = evening.finish();
       long admitted = tickets.admittedAt(SaleCrowd.HALL);
-      if (admitted != places(buyers)) {
-        violations.add(admitted + " people are admitted to " + places(buyers) + " places");
+      if (admitted != seats(buyers)) {
+        violations.add(admitted + " people are admitted to " + seats(buyers) + " places");
       }
       return totals;
     }
@@ -305,10 +306,10 @@ public final class SaleDemo {
       deadline.pause(POLL_INTERVAL);
       inCatalog = check.sales(0).pool(SaleCrowd.HALL).sold();
     }
-    if (hall.sold() != places(buyers) || inCatalog != places(buyers)) {
+    if (hall.sold() != seats(buyers) || inCatalog != seats(buyers)) {
       violations.add(
           "of "
-              + places(buyers)
+              + seats(buyers)
               + " places, buyers have "
               + hall.sold()
               + ", and the catalog has sold "

@@ -32,7 +32,7 @@ public final class CheckoutChecker implements AutoCloseable {
    * The time limit for a call to the store, including its retries. It is longer than any injected
    * fault lasts.
    */
-  static final Duration PATIENCE = Duration.ofMinutes(3);
+  static final Duration TIME_LIMIT = Duration.ofMinutes(3);
 
   private static final int CUSTOMERS_AT_ONCE = 4;
   private static final int BASKETS_PER_CUSTOMER = 6;
@@ -50,11 +50,11 @@ public final class CheckoutChecker implements AutoCloseable {
   private final Thread feedThread;
   private String lastRead;
   private volatile boolean shopping = true;
-  private volatile boolean following = true;
+  private volatile boolean readingFeed = true;
 
   /** The work that the thread of one shopper does. */
   @FunctionalInterface
-  public interface Errand {
+  public interface ShopperTask {
     void run(Shopper shopper) throws InterruptedException;
   }
 
@@ -81,7 +81,7 @@ public final class CheckoutChecker implements AutoCloseable {
                 .collect(Collectors.toMap(Product::name, Product::limit)));
     this.start = sales(0).endOfFeed();
     this.lastRead = start;
-    this.feedThread = thread(0, _ -> follow());
+    this.feedThread = thread(0, _ -> readFeed());
   }
 
   /** Returns the sales API of the client that {@link #store(int)} returns. */
@@ -94,11 +94,11 @@ public final class CheckoutChecker implements AutoCloseable {
    * front ends.
    */
   public ToyStore store(int number) {
-    return store(number, PATIENCE);
+    return store(number, TIME_LIMIT);
   }
 
-  ToyStore store(int number, Duration patience) {
-    return new ToyStore(transport(number), patience, true);
+  ToyStore store(int number, Duration timeLimit) {
+    return new ToyStore(transport(number), timeLimit, true);
   }
 
   /**
@@ -113,12 +113,12 @@ public final class CheckoutChecker implements AutoCloseable {
     return ledger.totals();
   }
 
-  private Thread thread(int number, Errand errand) {
+  private Thread thread(int number, ShopperTask task) {
     return Thread.ofVirtual()
         .name("shopper " + number)
         .start(() -> {
           try {
-            errand.run(new Shopper(sales(number), ledger));
+            task.run(new Shopper(sales(number), ledger));
           } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
           } catch (RuntimeException e) {
@@ -128,8 +128,8 @@ public final class CheckoutChecker implements AutoCloseable {
   }
 
   /** Starts a shopper. Only one thread may call this method. */
-  public void start(Errand errand) {
-    shoppers.add(thread(shoppers.size(), errand));
+  public void start(ShopperTask task) {
+    shoppers.add(thread(shoppers.size(), task));
   }
 
   /**
@@ -176,26 +176,26 @@ public final class CheckoutChecker implements AutoCloseable {
     }
   }
 
-  private void follow() throws InterruptedException {
-    for (int turn = 0; following; turn++) {
-      Thread.sleep(readPage(turn) > 100 ? 0 : 100);
+  private void readFeed() throws InterruptedException {
+    for (int frontEndNumber = 0; readingFeed; frontEndNumber++) {
+      Thread.sleep(readPage(frontEndNumber) > 100 ? 0 : 100);
     }
     catchUp();
   }
 
   /** Reads and checks events until the end of the feed is reached. */
   public void catchUp() throws InterruptedException {
-    int turn = 0;
-    while (readPage(turn) > 0) {
-      turn++;
+    int frontEndNumber = 0;
+    while (readPage(frontEndNumber) > 0) {
+      frontEndNumber++;
     }
   }
 
   /** Reads and checks the next page of the feed, and returns the number of its events. */
-  private int readPage(int turn) throws InterruptedException {
+  private int readPage(int frontEndNumber) throws InterruptedException {
     reading.lockInterruptibly();
     try {
-      List<FeedEvent> events = sales(turn).feed(lastRead).poll(FeedEvent.MAX_PAGE);
+      List<FeedEvent> events = sales(frontEndNumber).feed(lastRead).poll(FeedEvent.MAX_PAGE);
       for (FeedEvent event : events) {
         ledger.saw(event);
         reader.accept(event);
@@ -219,7 +219,7 @@ public final class CheckoutChecker implements AutoCloseable {
   public CheckoutLedger.Totals finish() throws InterruptedException {
     shopping = false;
     awaitShoppers();
-    following = false;
+    readingFeed = false;
     feedThread.join();
     ledger.finish();
     for (int i = 0; i < frontEnds.size(); i++) {
@@ -230,10 +230,10 @@ public final class CheckoutChecker implements AutoCloseable {
   }
 
   private void readAgain(Sales sales, String frontEnd) throws InterruptedException {
-    String place = start;
+    String cursor = start;
     for (int read = 0; read < sequence.size(); ) {
       List<FeedEvent> events =
-          sales.feed(place).poll(Math.min(FeedEvent.MAX_PAGE, sequence.size() - read));
+          sales.feed(cursor).poll(Math.min(FeedEvent.MAX_PAGE, sequence.size() - read));
       if (events.isEmpty()
           || !events.stream()
               .map(FeedEvent::hashCode)
@@ -241,14 +241,14 @@ public final class CheckoutChecker implements AutoCloseable {
               .equals(sequence.subList(read, read + events.size()))) {
         violations.add(
             "after the event "
-                + place
+                + cursor
                 + ", the feed of "
                 + frontEnd
                 + " is not the one that was read before");
         return;
       }
       read += events.size();
-      place = events.getLast().id();
+      cursor = events.getLast().id();
     }
   }
 

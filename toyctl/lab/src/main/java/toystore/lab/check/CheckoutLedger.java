@@ -113,7 +113,7 @@ public final class CheckoutLedger {
   private final Violations violations;
   private final Map<String, Long> limits;
   private final Map<String, Entry> baskets = new HashMap<>();
-  private final Map<Long, Checkout.Line> promised = new HashMap<>();
+  private final Map<Long, Checkout.Line> pendingOrders = new HashMap<>();
   private final Map<Long, Order> orders = new HashMap<>();
   private final Map<List<String>, Long> unitsOfCustomers = new HashMap<>();
   private final Set<Cancellation> cancellationsTold = new HashSet<>();
@@ -223,7 +223,7 @@ public final class CheckoutLedger {
       case Order order when baskets.containsKey(order.reference()) -> {
         if (!new Checkout.Line(
                 order.name(), order.quantity(), order.unitPrice(), order.number(), order.proof())
-            .equals(promised.remove(order.number()))) {
+            .equals(pendingOrders.remove(order.number()))) {
           violations.add("order " + order.number() + " is no line of a confirmed checkout");
         }
         orders.put(order.number(), order);
@@ -299,7 +299,7 @@ public final class CheckoutLedger {
       count(now.customer(), line.name(), taken * line.quantity());
       Long number = line.orderNumber();
       if (number != null) {
-        promised.put(number, line);
+        pendingOrders.put(number, line);
       }
     }
   }
@@ -341,7 +341,7 @@ public final class CheckoutLedger {
         }
       }
     }
-    promised
+    pendingOrders
         .keySet()
         .forEach(
             number -> violations.addLoss("order " + number + " of a confirmed checkout is lost"));

@@ -46,14 +46,14 @@ public final class ExchangeLedger {
   }
 
   /** A request for the exchange of one ticket. */
-  record Wish(long order, int unit, List<Basket.Line> lines) {}
+  record RequestedExchange(long order, int unit, List<Basket.Line> lines) {}
 
   /**
    * The results of three consecutive reads: whether a ticket is valid, the ids of its buyer's
    * confirmed checkouts, and again whether the ticket is valid. They reveal whether a reader saw
    * both the old and the new tickets of an exchange, or neither.
    */
-  record Look(
+  record ReadSequence(
       long order, int unit, boolean validBefore, List<String> checkouts, boolean validAfter) {}
 
   private record Unit(long order, int number) {}
@@ -71,15 +71,15 @@ public final class ExchangeLedger {
   private final Set<String> waiting = new HashSet<>();
   private final Map<Unit, Exchange> inFeed = new HashMap<>();
   private final Map<String, Exchange> told = new HashMap<>();
-  private final Set<Wish> undecided = new HashSet<>();
-  private final List<Look> looks = new ArrayList<>();
+  private final Set<RequestedExchange> undecided = new HashSet<>();
+  private final List<ReadSequence> readSequences = new ArrayList<>();
   private final Map<String, Long> refusals = new TreeMap<>();
 
   /**
    * The cancellation of the old tickets of an exchange that the feed has shown only halfway, or
    * null. The next event must be the checkout with the new tickets.
    */
-  private @Nullable Refund open;
+  private @Nullable Refund pendingCancellation;
 
   private boolean wasFull;
   private long inFullHall;
@@ -98,8 +98,8 @@ public final class ExchangeLedger {
    * Records that an attempt of an exchange got no answer. The attempt may still take effect at any
    * time.
    */
-  synchronized void undecided(Wish wish) {
-    undecided.add(wish);
+  synchronized void undecided(RequestedExchange requested) {
+    undecided.add(requested);
   }
 
   /**
@@ -108,30 +108,34 @@ public final class ExchangeLedger {
    *
    * @param product the product of the old ticket
    */
-  synchronized void refused(Wish wish, String product, Refusal.Reason reason) {
+  synchronized void refused(RequestedExchange requested, String product, Refusal.Reason reason) {
     refusals.merge(reason.toString(), 1L, Long::sum);
     Map<String, Long> has = venue.needs(product, 1);
-    Map<String, Long> wants = venue.needs(wish.lines());
+    Map<String, Long> wants = venue.needs(requested.lines());
     boolean grows =
         venue.pools().keySet().stream()
             .anyMatch(pool -> wants.getOrDefault(pool, 0L) > has.getOrDefault(pool, 0L));
-    boolean forPlaces =
+    boolean forLackOfSeats =
         switch (reason) {
           case OUT_OF_STOCK, OTHERS_WAITING, LIMIT_EXCEEDED -> true;
           default -> false;
         };
-    require(grows || !forPlaces, wish.order(), "an exchange that needs no place got " + reason);
+    require(
+        grows || !forLackOfSeats,
+        requested.order(),
+        "an exchange that needs no place got " + reason);
   }
 
-  synchronized void looked(Look look) {
-    looks.add(look);
+  synchronized void recordReads(ReadSequence reads) {
+    readSequences.add(reads);
   }
 
   /** Checks the next event of the feed. */
   synchronized void saw(FeedEvent event) {
-    if (open != null
-        && !(event.data() instanceof Checkout next && next.id().equals(open.exchangedFor()))) {
-      requireNoneOpen();
+    if (pendingCancellation != null
+        && !(event.data() instanceof Checkout next
+            && next.id().equals(pendingCancellation.exchangedFor()))) {
+      requireNoPendingCancellation();
     }
     switch (event.data()) {
       case Checkout now when venue.tickets().containsKey(now.lines().getFirst().name()) ->
@@ -145,11 +149,14 @@ public final class ExchangeLedger {
     }
   }
 
-  private void requireNoneOpen() {
-    if (open != null) {
-      require(false, open.orderNumber(), "neither the old nor the new tickets are valid");
+  private void requireNoPendingCancellation() {
+    if (pendingCancellation != null) {
+      require(
+          false,
+          pendingCancellation.orderNumber(),
+          "neither the old nor the new tickets are valid");
     }
-    open = null;
+    pendingCancellation = null;
   }
 
   private void changed(Checkout now) {
@@ -172,8 +179,8 @@ public final class ExchangeLedger {
         values.computeIfAbsent(line.orderNumber(), _ -> new TreeMap<>()).put(unit, price);
       }
     }
-    Refund old = open;
-    open = null;
+    Refund old = pendingCancellation;
+    pendingCancellation = null;
     if (old != null) {
       long order = old.orderNumber();
       require(
@@ -199,18 +206,18 @@ public final class ExchangeLedger {
           value - cents / count - (valid.headMap(unit).size() < cents % count ? 1 : 0));
       return;
     }
-    open = made.exchangedFor() == null ? null : made;
+    pendingCancellation = made.exchangedFor() == null ? null : made;
     long worth = 0;
     for (int unit : requireNonNull(made.units())) {
       require(valid.containsKey(unit), order, "a ticket was given back twice");
       require(
-          open == null || !admitted.contains(new Unit(order, unit)),
+          pendingCancellation == null || !admitted.contains(new Unit(order, unit)),
           order,
           "an admitted ticket was exchanged");
       worth += requireNonNullElse(valid.remove(unit), 0L);
     }
     require(
-        open == null || (cents == worth && !made.payBack()),
+        pendingCancellation == null || (cents == worth && !made.payBack()),
         order,
         "wrong money for tickets that were worth " + worth + " cents: " + made);
     wasFull =
@@ -227,16 +234,17 @@ public final class ExchangeLedger {
    *     exchanges use. It must equal the sum of the price differences of the exchanges
    */
   synchronized void finish(BigDecimal takings) {
-    requireNoneOpen();
+    requireNoPendingCancellation();
     inFeed.forEach(this::compareAnswer);
     told.keySet().forEach(id -> violations.addLoss("the exchange for checkout " + id + " is lost"));
-    for (Look look : looks) {
-      Exchange made = inFeed.get(new Unit(look.order(), look.unit()));
-      if (made != null && look.checkouts().contains(made.checkout().id())) {
-        require(!look.validAfter(), look.order(), "a reader saw both the old and the new tickets");
+    for (ReadSequence reads : readSequences) {
+      Exchange made = inFeed.get(new Unit(reads.order(), reads.unit()));
+      if (made != null && reads.checkouts().contains(made.checkout().id())) {
+        require(
+            !reads.validAfter(), reads.order(), "a reader saw both the old and the new tickets");
       } else if (made != null) {
         require(
-            look.validBefore(), look.order(), "a reader saw neither the old nor the new tickets");
+            reads.validBefore(), reads.order(), "a reader saw neither the old nor the new tickets");
       }
     }
     values.forEach(
@@ -251,8 +259,9 @@ public final class ExchangeLedger {
   private void compareAnswer(Unit old, Exchange made) {
     Exchange answer = told.remove(made.checkout().id());
     if (answer == null) {
-      Wish wish = new Wish(old.order(), old.number(), Venue.lines(made.checkout()));
-      require(undecided.contains(wish), old.order(), "a refused exchange has taken effect");
+      RequestedExchange requested =
+          new RequestedExchange(old.order(), old.number(), Venue.lines(made.checkout()));
+      require(undecided.contains(requested), old.order(), "a refused exchange has taken effect");
     } else {
       require(
           answer.checkout().equals(made.checkout())

@@ -43,7 +43,7 @@ public final class ExpectedOrder {
 
   public record Replace(int unit) implements Request {}
 
-  public record Cancel(RefundRequest terms) implements Request {}
+  public record Cancel(RefundRequest details) implements Request {}
 
   public record Read(int unit) implements Request {}
 
@@ -64,7 +64,7 @@ public final class ExpectedOrder {
    * A completed refund. Its details always include the cancelled units and the amount, even if the
    * request left these to the store.
    */
-  public record Refunded(int number, RefundRequest terms) implements Effect {
+  public record Refunded(int number, RefundRequest details) implements Effect {
     public Refunded(Refund made) {
       this(
           made.number(),
@@ -135,7 +135,7 @@ public final class ExpectedOrder {
     return switch (request) {
       case Scan scan -> scan(scan);
       case Replace(int unit) -> replace(unit);
-      case Cancel(RefundRequest terms) -> cancel(terms);
+      case Cancel(RefundRequest details) -> cancel(details);
       case Read(int unit) -> new Shown(unit(unit).cancelled(), unit(unit).admittedAt());
     };
   }
@@ -176,8 +176,8 @@ public final class ExpectedOrder {
     return new Changed(FeedEvent.TICKET_REPLACED, unit, null, null);
   }
 
-  private Outcome cancel(RefundRequest terms) {
-    String once = terms.once();
+  private Outcome cancel(RefundRequest details) {
+    String once = details.once();
     if (once != null && labels.contains(once)) {
       return new Refused(Refusal.Reason.ALREADY_REFUNDED);
     }
@@ -189,15 +189,15 @@ public final class ExpectedOrder {
                 Comparator.comparing((Integer number) -> unit(number).used())
                     .thenComparing(Comparator.reverseOrder()))
             .toList();
-    if (terms.quantity() > valid.size()) {
+    if (details.quantity() > valid.size()) {
       return new Refused(Refusal.Reason.TOO_MANY);
     }
     List<Integer> chosen =
-        terms.units() == null ? valid.subList(0, terms.quantity()) : terms.units();
-    BigDecimal amount = terms.amount() == null ? valueOf(chosen) : terms.amount();
+        details.units() == null ? valid.subList(0, details.quantity()) : details.units();
+    BigDecimal amount = details.amount() == null ? valueOf(chosen) : details.amount();
     if (!valid.containsAll(chosen)) {
       return new Refused(Refusal.Reason.CANCELLED);
-    } else if (terms.ifUnused() && chosen.stream().anyMatch(number -> unit(number).used())) {
+    } else if (details.ifUnused() && chosen.stream().anyMatch(number -> unit(number).used())) {
       return new Refused(Refusal.Reason.ALREADY_ADMITTED);
     } else if (amount.compareTo(moneyLeft) > 0) {
       return new Refused(Refusal.Reason.TOO_MUCH);
@@ -217,13 +217,13 @@ public final class ExpectedOrder {
     return new Refunded(
         ++refunds,
         new RefundRequest(
-            terms.quantity(),
-            terms.restock(),
-            terms.reason(),
+            details.quantity(),
+            details.restock(),
+            details.reason(),
             chosen.stream().sorted().toList(),
-            terms.ifUnused(),
+            details.ifUnused(),
             amount.setScale(2),
-            terms.payBack(),
+            details.payBack(),
             once,
             null));
   }
@@ -231,9 +231,9 @@ public final class ExpectedOrder {
   private BigDecimal valueOf(List<Integer> chosen) {
     long[] now = values.clone();
     while (Arrays.stream(now).sum() > cents(moneyLeft)) {
-      List<Integer> worthy =
+      List<Integer> withValue =
           IntStream.rangeClosed(1, now.length).filter(unit -> now[unit - 1] > 0).boxed().toList();
-      lower(now, worthy, Arrays.stream(now).sum() - cents(moneyLeft));
+      lower(now, withValue, Arrays.stream(now).sum() - cents(moneyLeft));
     }
     return BigDecimal.valueOf(chosen.stream().mapToLong(unit -> now[unit - 1]).sum(), 2);
   }

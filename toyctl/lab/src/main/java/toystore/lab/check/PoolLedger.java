@@ -149,7 +149,7 @@ public final class PoolLedger {
 
   /** Records that a linearizable read has found the sale closed, and begins the next period. */
   synchronized void closed() {
-    periods.getLast().emptyBy = Deadline.in(CheckoutChecker.PATIENCE);
+    periods.getLast().emptyBy = Deadline.in(CheckoutChecker.TIME_LIMIT);
     periods.add(new Period());
   }
 

@@ -28,7 +28,7 @@ public record Promoter(ToyStore store, PoolLedger ledger) {
    * sale could be open from the start, and its queue would get no draw (the random ordering of the
    * waiting checkouts at the opening).
    */
-  private static final Instant SOME_DAY = Instant.parse("9000-01-01T00:00:00Z");
+  private static final Instant FAR_FUTURE = Instant.parse("9000-01-01T00:00:00Z");
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
@@ -38,7 +38,7 @@ public record Promoter(ToyStore store, PoolLedger ledger) {
    */
   public void announce() throws InterruptedException {
     add();
-    openAt(SOME_DAY);
+    openAt(FAR_FUTURE);
     addQueue();
   }
 
@@ -68,10 +68,10 @@ public record Promoter(ToyStore store, PoolLedger ledger) {
   }
 
   /** Prepares a closed sale for another opening, and adds the given number of seats to the hall. */
-  void announceAgain(int places) throws InterruptedException {
-    ledger.restocked(places);
-    send(List.of(ProductChange.restock(ledger.venue().hall(), places)));
-    openAt(SOME_DAY);
+  void announceAgain(int seats) throws InterruptedException {
+    ledger.restocked(seats);
+    send(List.of(ProductChange.restock(ledger.venue().hall(), seats)));
+    openAt(FAR_FUTURE);
   }
 
   /** Schedules the sale to open after the given delay, and returns the opening time. */
@@ -112,7 +112,7 @@ public record Promoter(ToyStore store, PoolLedger ledger) {
   }
 
   private void await(String otherwise, Condition condition) throws InterruptedException {
-    Deadline deadline = Deadline.in(CheckoutChecker.PATIENCE);
+    Deadline deadline = Deadline.in(CheckoutChecker.TIME_LIMIT);
     while (!condition.holds()) {
       if (deadline.passed()) {
         throw failure(otherwise + " within " + deadline.inWords());

@@ -24,8 +24,8 @@ import toystore.toyctl.cluster.ParallelTasks;
 public final class RandomDoors implements AutoCloseable {
   private static final long PLENTY = 1_000_000_000;
   private static final int RACES_PER_ORDER = 10;
-  private static final List<Integer> DOORS = List.of(0, 1, 2);
-  private static final List<String> PLACES = List.of("Friday", "Saturday", "Poster");
+  private static final List<Integer> SCANNERS = List.of(0, 1, 2);
+  private static final List<String> DOOR_NAMES = List.of("Friday", "Saturday", "Poster");
 
   /**
    * The pools and products of the test. The product "Poster" uses no pool, so its door (the name
@@ -73,7 +73,8 @@ public final class RandomDoors implements AutoCloseable {
 
   private void useOrder(Sales sales, Random random) throws InterruptedException {
     String product = any(List.copyOf(VENUE.tickets().keySet()), random);
-    List<String> valid = PLACES.stream().filter(VENUE.places(product)::containsKey).toList();
+    List<String> valid =
+        DOOR_NAMES.stream().filter(VENUE.seatsByDoor(product)::containsKey).toList();
     int quantity = 2 + random.nextInt(4);
     String key = UUID.randomUUID().toString();
     long order = check.clients().store(0).buyFor(key, product, quantity, key).orderNumber();
@@ -81,22 +82,26 @@ public final class RandomDoors implements AutoCloseable {
     List<TicketChecker.Sent> successes = new ArrayList<>();
     for (int race = 0; race < RACES_PER_ORDER; race++) {
       int unit = 1 + random.nextInt(quantity);
-      String at = any(random.nextInt(8) == 0 ? PLACES : valid, random);
+      String at = any(random.nextInt(8) == 0 ? DOOR_NAMES : valid, random);
       List<Request> requests = new ArrayList<>();
-      for (int door : DOORS) {
+      for (int scanner : SCANNERS) {
         requests.add(
-            door == 0 && random.nextInt(5) == 0
+            scanner == 0 && random.nextInt(5) == 0
                 ? new ExpectedOrder.Replace(unit)
                 : request(unit, check.replacements(order, unit), at, random));
       }
       // Only the first scanner replaces codes, and only the last scanner has a short time limit.
       // The scanners move on to the next front end in each race.
-      Duration patience = Duration.ofMillis(1L << random.nextInt(10));
+      Duration timeLimit = Duration.ofMillis(1L << random.nextInt(10));
       int first = race;
       ParallelTasks.forEach(
-              DOORS,
-              door ->
-                  check.send(first + door, order, requests.get(door), door == 2 ? patience : null))
+              SCANNERS,
+              scanner ->
+                  check.send(
+                      first + scanner,
+                      order,
+                      requests.get(scanner),
+                      scanner == 2 ? timeLimit : null))
           .values()
           .stream()
           .filter(sent -> sent.outcome() instanceof ExpectedOrder.Effect)
@@ -120,15 +125,15 @@ public final class RandomDoors implements AutoCloseable {
 
   private static RefundRequest refund(int unit, Random random) {
     BigDecimal amount = BigDecimal.valueOf(1 + random.nextInt(4_000), 2);
-    RefundRequest terms =
+    RefundRequest details =
         switch (random.nextInt(3)) {
           case 0 -> RefundRequest.ofUnits(List.of(unit), random.nextBoolean());
           case 1 -> RefundRequest.ofQuantity(1 + random.nextInt(2), random.nextBoolean());
           default -> RefundRequest.ofAmount(amount);
         };
-    terms = random.nextInt(3) == 0 ? terms.withAmount(amount).withoutPayingBack() : terms;
-    terms = random.nextBoolean() ? terms.evenIfUsed() : terms;
-    return random.nextBoolean() ? terms.onlyOnce("label") : terms;
+    details = random.nextInt(3) == 0 ? details.withAmount(amount).withoutPayingBack() : details;
+    details = random.nextBoolean() ? details.evenIfUsed() : details;
+    return random.nextBoolean() ? details.onlyOnce("label") : details;
   }
 
   static <T> T any(List<T> choices, Random random) {

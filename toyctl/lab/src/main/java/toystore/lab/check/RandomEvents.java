@@ -23,7 +23,7 @@ import toystore.toyctl.cluster.ErrorText;
  * its own pools and ledgers, so memory use does not grow with the length of the run.
  */
 public final class RandomEvents implements AutoCloseable {
-  private static final int PLACES = 40;
+  private static final int SEATS = 40;
   private static final int CUSTOMERS = 60;
   private static final Duration BETWEEN_VISITORS = Duration.ofMillis(60);
 
@@ -73,12 +73,12 @@ public final class RandomEvents implements AutoCloseable {
         hall,
         random.nextInt(3) == 0 ? 900 : 0,
         Map.of(
-            hall, new Venue.Capacity(PLACES, random.nextBoolean() ? 6 : 0),
-            bus, new Venue.Capacity(PLACES / 2, 0)),
+            hall, new Venue.Capacity(SEATS, random.nextBoolean() ? 6 : 0),
+            bus, new Venue.Capacity(SEATS / 2, 0)),
         new TreeMap<>(
             Map.of(
                 "Adult" + suffix, new Venue.Ticket(30, 1_000_000, Map.of(hall, 1)),
-                "Early bird" + suffix, new Venue.Ticket(20, PLACES / 5, Map.of(hall, 1)),
+                "Early bird" + suffix, new Venue.Ticket(20, SEATS / 5, Map.of(hall, 1)),
                 "Family" + suffix, new Venue.Ticket(80, 1_000_000, Map.of(hall, 3)),
                 "Trip" + suffix, new Venue.Ticket(45, 1_000_000, Map.of(hall, 1, bus, 1)),
                 "Ride" + suffix, new Venue.Ticket(15, 1_000_000, Map.of(bus, 1)))));
@@ -91,7 +91,7 @@ public final class RandomEvents implements AutoCloseable {
       promoter.announce();
       openAndClose(check, promoter);
       if (selling) {
-        promoter.announceAgain(PLACES / 2);
+        promoter.announceAgain(SEATS / 2);
         openAndClose(check, promoter);
       }
       var _ = check.finish();
@@ -188,16 +188,16 @@ public final class RandomEvents implements AutoCloseable {
    */
   private static @Nullable Checkout stayOrLeave(Visitor visitor, Checkout checkout, Random random)
       throws InterruptedException {
-    for (int looks = 0; looks < 4; looks++) {
-      Duration patience = Duration.ofMillis(random.nextInt(1_500));
-      if (visitor.waitAtMost(checkout, patience).state() != Checkout.State.WAITING) {
+    for (int polls = 0; polls < 4; polls++) {
+      Duration maxWait = Duration.ofMillis(random.nextInt(1_500));
+      if (visitor.waitAtMost(checkout, maxWait).state() != Checkout.State.WAITING) {
         break;
       }
       if (random.nextInt(12) == 0) {
         visitor.finish(checkout, Shopper.Fate.RELEASES, Duration.ZERO);
         return null;
       }
-      visitor.look(checkout);
+      visitor.readQueuePosition(checkout);
     }
     return visitor.awaitTurn(checkout);
   }

@@ -82,7 +82,7 @@ public final class RandomExchanges implements AutoCloseable {
     String buyer = key();
     Basket basket = Basket.of(new Basket.Line("Premiere child", 1 + random.nextInt(2)));
     String id = sales.create(basket.forCustomer(buyer).waiting(), buyer).id();
-    Deadline turn = Deadline.in(CheckoutChecker.PATIENCE.multipliedBy(BUYERS));
+    Deadline turn = Deadline.in(CheckoutChecker.TIME_LIMIT.multipliedBy(BUYERS));
     while (sales.awaitTurn(id, Duration.ofSeconds(2)).state() == Checkout.State.WAITING
         && !turn.passed()) {
       if (violations.count() > 0) {
@@ -122,14 +122,14 @@ public final class RandomExchanges implements AutoCloseable {
               switch (role) {
                 case 0 -> exchange(sales, ticket, own);
                 case 1 -> compete(sales, ticket, own);
-                default -> look(sales, buyer, ticket);
+                default -> readTicketAndCheckouts(sales, buyer, ticket);
               }
               return role;
             });
   }
 
   private void compete(Sales sales, Ticket ticket, Random random) throws InterruptedException {
-    String at = VENUE.places(ticket.name()).keySet().iterator().next();
+    String at = VENUE.seatsByDoor(ticket.name()).keySet().iterator().next();
     RefundRequest cents = RefundRequest.ofAmount(BigDecimal.valueOf(1 + random.nextInt(99), 2));
     Basket passerBy = Basket.of(new Basket.Line(ticket.name(), 1)).forCustomer(key());
     try {
@@ -160,35 +160,40 @@ public final class RandomExchanges implements AutoCloseable {
   private void exchange(Sales sales, Ticket ticket, Random random) throws InterruptedException {
     String product = RandomDoors.any(List.copyOf(VENUE.tickets().keySet()), random);
     Basket.Line line = new Basket.Line(product, random.nextInt(6) == 0 ? 2 : 1);
-    var wish = new ExchangeLedger.Wish(ticket.orderNumber(), ticket.unit(), List.of(line));
+    var requested =
+        new ExchangeLedger.RequestedExchange(ticket.orderNumber(), ticket.unit(), List.of(line));
     ExchangeRequest request = ExchangeRequest.of(List.of(ticket.unit()), line).withPaidBy(LABEL);
     request = random.nextInt(6) == 0 ? request.expectingDifference(BigDecimal.TEN) : request;
     Sales hasty = clients.store(0, Duration.ofMillis(1L << random.nextInt(10))).sales();
     String key = key();
     for (Sales sender : random.nextInt(4) == 0 ? List.of(hasty, sales) : List.of(sales)) {
-      Deadline firstRequest = Deadline.in(Shopper.FIRST_REQUEST);
+      Deadline firstRequest = Deadline.in(Shopper.ATTEMPT_TIMEOUT);
       try {
         ledger.told(
-            sender.tickets().exchange(wish.order(), proofs.get(wish.order()), request, key));
+            sender
+                .tickets()
+                .exchange(requested.order(), proofs.get(requested.order()), request, key));
       } catch (StoreException e) {
         boolean unknown =
             e instanceof UndecidedPurchaseException || (sender.equals(hasty) && e.temporary());
         if (unknown || firstRequest.passed()) {
-          ledger.undecided(wish);
+          ledger.undecided(requested);
         }
         if (!unknown) {
-          ledger.refused(wish, ticket.name(), Shopper.refusal(e).reason());
+          ledger.refused(requested, ticket.name(), Shopper.refusal(e).reason());
         }
       }
     }
   }
 
-  private void look(Sales sales, String buyer, Ticket ticket) throws InterruptedException {
+  private void readTicketAndCheckouts(Sales sales, String buyer, Ticket ticket)
+      throws InterruptedException {
     boolean before = isValid(sales.tickets().ticket(ticket.code()));
     List<String> checkouts = checkouts(sales, buyer);
     boolean after = isValid(sales.tickets().ticket(ticket.code()));
-    ledger.looked(
-        new ExchangeLedger.Look(ticket.orderNumber(), ticket.unit(), before, checkouts, after));
+    ledger.recordReads(
+        new ExchangeLedger.ReadSequence(
+            ticket.orderNumber(), ticket.unit(), before, checkouts, after));
   }
 
   private void giveBack(Sales sales, Ticket ticket) throws InterruptedException {

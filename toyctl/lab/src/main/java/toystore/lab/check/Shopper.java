@@ -28,7 +28,7 @@ public record Shopper(Sales sales, CheckoutLedger ledger) {
    * front end. A refusal that arrives after this time is not conclusive, because the first attempt
    * may still be in progress and take effect.
    */
-  static final Duration FIRST_REQUEST = Duration.ofSeconds(3);
+  static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(3);
 
   /** What a shopper does with a reservation. */
   public enum Fate {
@@ -57,7 +57,7 @@ public record Shopper(Sales sales, CheckoutLedger ledger) {
   public @Nullable Checkout reserve(Basket basket, Consumer<Refusal.Reason> onRefusal)
       throws InterruptedException {
     ledger.requested(basket);
-    Deadline firstRequest = Deadline.in(FIRST_REQUEST);
+    Deadline firstRequest = Deadline.in(ATTEMPT_TIMEOUT);
     try {
       Checkout checkout = sales.create(basket, requireNonNull(basket.reference()));
       ledger.told(checkout);

@@ -40,7 +40,7 @@ final class TicketChecker implements AutoCloseable {
    * How long the final check waits for the store's counts to agree with the feed. The counts may
    * lag by 2 s, and a request whose outcome is unknown may take effect during the check.
    */
-  private static final Duration SETTLING = Duration.ofSeconds(15);
+  private static final Duration COUNTS_TIMEOUT = Duration.ofSeconds(15);
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
@@ -136,21 +136,24 @@ final class TicketChecker implements AutoCloseable {
    * next replacement for that ticket. The codes are numbered in the order in which these answers
    * arrive.
    *
-   * @param door the number of the preferred front end
-   * @param patience the time after which the request is abandoned with an unknown outcome, or null
+   * @param frontEndNumber the number of the preferred front end
+   * @param timeLimit the time after which the request is abandoned with an unknown outcome, or null
    *     if a missing answer is a violation
    */
-  Sent send(int door, long order, Request request, @Nullable Duration patience)
+  Sent send(int frontEndNumber, long order, Request request, @Nullable Duration timeLimit)
       throws InterruptedException {
     String key = UUID.randomUUID().toString();
-    Sales sales = patience == null ? clients.sales(door) : clients.store(door, patience).sales();
-    Deadline firstRequest = Deadline.in(Shopper.FIRST_REQUEST);
+    Sales sales =
+        timeLimit == null
+            ? clients.sales(frontEndNumber)
+            : clients.store(frontEndNumber, timeLimit).sales();
+    Deadline firstRequest = Deadline.in(Shopper.ATTEMPT_TIMEOUT);
     long began = System.nanoTime();
     Outcome outcome = null;
     try {
       outcome = ask(sales.tickets(), order, request, key);
     } catch (StoreException e) {
-      if (patience == null || !e.temporary()) {
+      if (timeLimit == null || !e.temporary()) {
         throw e;
       }
     }
@@ -166,8 +169,9 @@ final class TicketChecker implements AutoCloseable {
    * Repeats a successful request with the same key, and checks that the outcome is the same. If the
    * request took effect a second time, the ledger would find an extra event in the feed.
    */
-  void repeat(int door, Sent first) throws InterruptedException {
-    Outcome again = ask(clients.sales(door).tickets(), first.order(), first.request(), first.key());
+  void repeat(int frontEndNumber, Sent first) throws InterruptedException {
+    Outcome again =
+        ask(clients.sales(frontEndNumber).tickets(), first.order(), first.request(), first.key());
     if (!again.equals(first.outcome())) {
       violations.add("the repetition of " + first + " got " + again);
     }
@@ -191,8 +195,8 @@ final class TicketChecker implements AutoCloseable {
           codes(order, unit).addIfAbsent(ticket.code());
           yield new ExpectedOrder.Changed(FeedEvent.TICKET_REPLACED, ticket.unit(), null, null);
         }
-        case ExpectedOrder.Cancel(RefundRequest terms) ->
-            new ExpectedOrder.Refunded(store.refund(order, proofs.get(order), terms, key));
+        case ExpectedOrder.Cancel(RefundRequest details) ->
+            new ExpectedOrder.Refunded(store.refund(order, proofs.get(order), details, key));
         case ExpectedOrder.Read(int unit) ->
             view(store.ofOrder(order, proofs.get(order)).get(unit - 1));
       };
@@ -236,18 +240,18 @@ final class TicketChecker implements AutoCloseable {
   }
 
   private void compareSums(Sales sales) throws InterruptedException {
-    List<String> places =
+    List<String> doors =
         venue.tickets().keySet().stream()
-            .flatMap(product -> venue.places(product).keySet().stream())
+            .flatMap(product -> venue.seatsByDoor(product).keySet().stream())
             .distinct()
             .toList();
     SalesQuery all = new SalesQuery(SalesQuery.By.PRODUCT, null, null, ZoneOffset.UTC);
-    Deadline settled = Deadline.in(SETTLING);
+    Deadline settled = Deadline.in(COUNTS_TIMEOUT);
     while (true) {
       boolean lastTry = settled.passed();
       clients.catchUp();
       List<AdmissionCount> counts = new ArrayList<>();
-      for (String at : places) {
+      for (String at : doors) {
         counts.add(sales.tickets().admitted(at));
       }
       List<String> wrong = ledger.wrongSums(counts, sales.report(all));

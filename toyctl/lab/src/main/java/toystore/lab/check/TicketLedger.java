@@ -73,11 +73,11 @@ public final class TicketLedger {
             .collect(Collectors.joining(", "));
   }
 
-  private record History(ExpectedOrder start, List<Effect> feed) {}
+  private record TrackedOrder(ExpectedOrder start, List<Effect> feed) {}
 
   private final Venue venue;
   private final Violations violations;
-  private final Map<Long, History> orders = new TreeMap<>();
+  private final Map<Long, TrackedOrder> orders = new TreeMap<>();
   private final Map<Long, List<Call>> calls = new HashMap<>();
   private final Map<String, Long> events = new HashMap<>();
   private final Map<String, Long> refusals = new TreeMap<>();
@@ -116,7 +116,7 @@ public final class TicketLedger {
     if (event.data() instanceof Refund made && orders.containsKey(made.orderNumber())) {
       var cancel =
           new ExpectedOrder.Cancel(RefundRequest.ofQuantity(made.quantity(), false).evenIfUsed());
-      var _ = history(made.orderNumber()).start().decide(cancel);
+      var _ = trackedOrder(made.orderNumber()).start().decide(cancel);
       addRefund(sums, made.name(), made.quantity(), made.unitPrice().cents() * made.quantity());
     } else {
       saw(event);
@@ -129,16 +129,16 @@ public final class TicketLedger {
       case Order order when venue.tickets().containsKey(order.name()) -> {
         var start =
             new ExpectedOrder(
-                order.quantity(), order.unitPrice().amount(), venue.places(order.name()));
-        orders.put(order.number(), new History(start, new ArrayList<>()));
+                order.quantity(), order.unitPrice().amount(), venue.seatsByDoor(order.name()));
+        orders.put(order.number(), new TrackedOrder(start, new ArrayList<>()));
       }
       case Refund made when orders.containsKey(made.orderNumber()) -> {
-        history(made.orderNumber()).feed().add(new ExpectedOrder.Refunded(made));
+        trackedOrder(made.orderNumber()).feed().add(new ExpectedOrder.Refunded(made));
         addRefund(sums, made.name(), made.quantity(), cents(made.amount()));
         events.merge(FeedEvent.ORDER_REFUNDED, 1L, Long::sum);
       }
       case TicketEvent made when orders.containsKey(made.orderNumber()) -> {
-        history(made.orderNumber()).feed().add(new ExpectedOrder.Changed(event.type(), made));
+        trackedOrder(made.orderNumber()).feed().add(new ExpectedOrder.Changed(event.type(), made));
         if (made.at() != null) {
           long sign = event.type().equals(FeedEvent.TICKET_UNDONE) ? -1 : 1;
           addCount(sums, new AdmissionCount(made.at(), sign, sign * requireNonNull(made.places())));
@@ -149,7 +149,7 @@ public final class TicketLedger {
     }
   }
 
-  private History history(long order) {
+  private TrackedOrder trackedOrder(long order) {
     return requireNonNull(orders.get(order));
   }
 
@@ -164,16 +164,16 @@ public final class TicketLedger {
 
   private static void addCount(Map<String, Long> sums, AdmissionCount count) {
     sums.merge("admitted tickets at " + count.at(), count.tickets(), Long::sum);
-    sums.merge(placesAt(count.at()), count.places(), Long::sum);
+    sums.merge(seatsAt(count.at()), count.places(), Long::sum);
   }
 
-  private static String placesAt(String at) {
+  private static String seatsAt(String at) {
     return "admitted places at " + at;
   }
 
   /** Returns the number of people who are admitted at the given door, according to the feed. */
   public synchronized long admittedAt(String at) {
-    return sums.getOrDefault(placesAt(at), 0L);
+    return sums.getOrDefault(seatsAt(at), 0L);
   }
 
   /**
@@ -207,10 +207,10 @@ public final class TicketLedger {
     calls.keySet().stream()
         .filter(number -> !orders.containsKey(number))
         .forEach(number -> violations.addLoss("order " + number + " is lost"));
-    orders.forEach((number, history) -> {
+    orders.forEach((number, trackedOrder) -> {
       Search search = new Search();
       if (!search.explains(
-          history.start(), history.feed(), calls.getOrDefault(number, List.of()))) {
+          trackedOrder.start(), trackedOrder.feed(), calls.getOrDefault(number, List.of()))) {
         violations.add("order " + number + ": " + search.obstacle);
       }
     });

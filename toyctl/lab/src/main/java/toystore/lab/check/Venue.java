@@ -51,7 +51,7 @@ public record Venue(
    * that the ticket admits there. The doors are the product's pools. A product without pools is its
    * own door.
    */
-  Map<String, Integer> places(String product) {
+  Map<String, Integer> seatsByDoor(String product) {
     Map<String, Integer> uses = requireNonNull(tickets.get(product)).uses();
     return uses.isEmpty() ? Map.of(product, 1) : uses;
   }

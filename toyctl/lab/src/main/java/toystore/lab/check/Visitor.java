@@ -34,7 +34,7 @@ public record Visitor(Shopper shopper, PoolLedger ledger) {
   }
 
   /** Reads a checkout from the store, so that the ledger can check its position in the queue. */
-  public void look(Checkout checkout) throws InterruptedException {
+  public void readQueuePosition(Checkout checkout) throws InterruptedException {
     ledger.told(shopper.sales().checkout(checkout.id()));
   }
 
@@ -89,7 +89,7 @@ public record Visitor(Shopper shopper, PoolLedger ledger) {
     if (customer != null) {
       try {
         ledger.bought(
-            new ToyStore(store, CheckoutChecker.PATIENCE, true)
+            new ToyStore(store, CheckoutChecker.TIME_LIMIT, true)
                 .buyFor(customer, line.name(), line.quantity(), key)
                 .orderNumber(),
             line,
@@ -103,7 +103,7 @@ public record Visitor(Shopper shopper, PoolLedger ledger) {
     }
     switch (store.sendUntilAnswered(
         left -> store.buy(line.name(), line.quantity(), key, left),
-        CheckoutChecker.PATIENCE,
+        CheckoutChecker.TIME_LIMIT,
         true)) {
       case StoreResult.Answered<Purchase>(var purchase) ->
           ledger.bought(purchase.orderNumber(), line, period);

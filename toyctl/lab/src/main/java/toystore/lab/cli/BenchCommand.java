@@ -160,7 +160,7 @@ public final class BenchCommand extends ToyctlCommand {
   private BenchReport measureRequests(List<String> frontEnds, List<String> names)
       throws InterruptedException {
     Interruption interruption = context.interruption();
-    interruption.awaitEndOfCommand();
+    interruption.delayExitOnSignal();
     BenchRun bench = new BenchRun(frontEnds, names, what, clients, rate, context.timeout());
     if (warmUp.isPositive()) {
       output.progress("warming up for " + warmUp.toMillis() / 1000.0 + " s");

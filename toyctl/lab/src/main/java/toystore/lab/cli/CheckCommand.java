@@ -105,7 +105,7 @@ public final class CheckCommand extends ToyctlCommand {
             new Workload(frontEnds, withoutLimit, WorkloadProfile.READERS, seed.value(), monitor);
         CheckoutChecker sales = new CheckoutChecker(frontEnds, monitor.violations())) {
       Interruption interruption = context.interruption();
-      interruption.awaitEndOfCommand();
+      interruption.delayExitOnSignal();
       output.describeProgress(() ->
           monitor.ledger().acknowledged()
               + " orders, "

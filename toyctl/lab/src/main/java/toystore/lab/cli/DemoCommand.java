@@ -88,7 +88,7 @@ public final class DemoCommand extends ToyctlCommand {
             Interruption.LIMIT)) {
       // Once the store has started, a signal such as Ctrl-C only ends the wait in run(), so that
       // the store is closed in an orderly way.
-      interruption.awaitEndOfCommand();
+      interruption.delayExitOnSignal();
       if (run(store, interruption)) {
         kept = store.data();
       }

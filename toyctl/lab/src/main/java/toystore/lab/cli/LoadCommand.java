@@ -108,7 +108,7 @@ public final class LoadCommand extends ToyctlCommand {
   private List<String> run(List<String> frontEnds, List<String> names, LoadStatistics statistics)
       throws InterruptedException {
     Interruption interruption = context.interruption();
-    interruption.awaitEndOfCommand();
+    interruption.delayExitOnSignal();
     BooleanSupplier limit = limit();
     output.describeProgress(statistics::text);
     return new LoadRun(frontEnds, names, clients, buyProbability, seed.value(), context.timeout())

@@ -143,7 +143,7 @@ public final class Evaluation {
    * Returns the steps repeated once for each round, in reverse order in every second round. A
    * steady change of speed over time then affects all steps equally.
    */
-  static <T> List<T> inTurns(List<T> steps) {
+  static <T> List<T> inAlternatingOrder(List<T> steps) {
     return IntStream.range(0, ROUNDS)
         .boxed()
         .flatMap(round -> (round % 2 == 0 ? steps : steps.reversed()).stream())
@@ -156,7 +156,7 @@ public final class Evaluation {
    */
   private void warmUp(List<ThrowawayStore> stores) throws InterruptedException {
     progress.accept("warming up the stores");
-    for (ThrowawayStore store : inTurns(stores)) {
+    for (ThrowawayStore store : inAlternatingOrder(stores)) {
       Deadline end = Deadline.in(plan.warmUp().dividedBy(ROUNDS));
       findings.addAll(
           load(store, 0.5).run(new LoadStatistics(), () -> !end.passed(), () -> true, _ -> {}));
@@ -172,7 +172,7 @@ public final class Evaluation {
         measurements.add(new Measurement(scenario, probability));
       }
     }
-    for (Measurement measurement : inTurns(measurements)) {
+    for (Measurement measurement : inAlternatingOrder(measurements)) {
       ThrowawayStore store = Objects.requireNonNull(stores.get(measurement.scenario));
       if (measurement.scenario == Scenario.CRASHES) {
         runRoundWithCrash(store, measurement);
@@ -230,13 +230,13 @@ public final class Evaluation {
       throws IOException, InterruptedException {
     LoadStatistics statistics = new LoadStatistics();
     AtomicBoolean mayEnd = new AtomicBoolean();
-    int follower = random.nextInt(Integer.MAX_VALUE);
+    int followerChoice = random.nextInt(Integer.MAX_VALUE);
     try (ExecutorService background = Executors.newVirtualThreadPerTaskExecutor()) {
       Future<KilledReplica> restarted =
           background.submit(() -> {
             KilledReplica crash;
             try {
-              crash = kill(store, measurement, statistics, follower);
+              crash = kill(store, measurement, statistics, followerChoice);
             } finally {
               mayEnd.set(true);
             }
@@ -260,7 +260,7 @@ public final class Evaluation {
    * have placed an order. After the kill, waits until the remaining replicas have a leader.
    */
   private KilledReplica kill(
-      ThrowawayStore store, Measurement measurement, LoadStatistics statistics, int follower)
+      ThrowawayStore store, Measurement measurement, LoadStatistics statistics, int followerChoice)
       throws IOException, InterruptedException {
     Thread.sleep(roundLength().dividedBy(4));
     Deadline purchase = Deadline.in(REQUEST_TIMEOUT);
@@ -271,7 +271,9 @@ public final class Evaluation {
     List<String> followers =
         store.names(Role.ORDER).stream().filter(node -> !node.equals(leader)).toList();
     String victim =
-        measurement.crashes.size() % 2 == 0 ? leader : followers.get(follower % followers.size());
+        measurement.crashes.size() % 2 == 0
+            ? leader
+            : followers.get(followerChoice % followers.size());
     KilledReplica crash = new KilledReplica(victim, victim.equals(leader), statistics.orders() > 0);
     store.kill(List.of(victim));
     String _ = store.awaitLeader(victim, ELECTION_TIMEOUT);

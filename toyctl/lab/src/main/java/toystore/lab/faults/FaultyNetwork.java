@@ -53,7 +53,7 @@ public final class FaultyNetwork implements AutoCloseable {
    * @param seed the seed for jitter and packet loss
    */
   public static FaultyNetwork between(StoreConfig config, long seed) throws IOException {
-    return between(config, seed, hasFurtherAddresses());
+    return between(config, seed, hasMultipleLoopbackAddresses());
   }
 
   static FaultyNetwork between(StoreConfig config, long seed, boolean ownAddresses)
@@ -68,7 +68,7 @@ public final class FaultyNetwork implements AutoCloseable {
     }
   }
 
-  static boolean hasFurtherAddresses() {
+  static boolean hasMultipleLoopbackAddresses() {
     try (ServerSocket _ = new ServerSocket(0, 1, InetAddress.ofLiteral("127.1.2.9"))) {
       return true;
     } catch (IOException _) {

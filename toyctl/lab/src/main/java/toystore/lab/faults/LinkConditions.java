@@ -32,8 +32,8 @@ public record LinkConditions(boolean cut, Duration delay, Duration jitter, doubl
    * Returns a cut whose held-back bytes are delivered only {@code extraDelay} after the cut has
    * ended. This simulates the time until TCP's next retransmission.
    */
-  public static LinkConditions cutAndLate(Duration late) {
-    return new LinkConditions(true, late, Duration.ZERO, 0);
+  public static LinkConditions cutWithExtraDelay(Duration extraDelay) {
+    return new LinkConditions(true, extraDelay, Duration.ZERO, 0);
   }
 
   public static LinkConditions slow(Duration delay, Duration jitter) {
@@ -48,7 +48,7 @@ public record LinkConditions(boolean cut, Duration delay, Duration jitter, doubl
    * Returns a suffix for the description of a cut that says how long messages keep waiting after
    * the cut ends. Returns an empty string if they do not wait.
    */
-  String afterCut() {
+  String describeDelayAfterCut() {
     return delay.isZero()
         ? ""
         : "; waiting messages arrive " + delay.toMillis() + " ms after the cut ends";
@@ -57,7 +57,7 @@ public record LinkConditions(boolean cut, Duration delay, Duration jitter, doubl
   /** Describes the conditions, for example as "cut" or "delayed by 50 to 80 ms". */
   String inWords() {
     if (cut) {
-      return "cut" + afterCut();
+      return "cut" + describeDelayAfterCut();
     }
     StringBuilder words = new StringBuilder();
     if (!delay.isZero() || !jitter.isZero()) {

@@ -54,11 +54,11 @@ final class LinkDirection {
    *     or zero if the direction was not cut
    */
   synchronized Duration awaitOpen() throws InterruptedException {
-    Duration late = Duration.ZERO;
+    Duration extraDelay = Duration.ZERO;
     while (conditions.cut()) {
-      late = withinGroup ? Duration.ZERO : conditions.delay();
+      extraDelay = withinGroup ? Duration.ZERO : conditions.delay();
       wait();
     }
-    return late;
+    return extraDelay;
   }
 }

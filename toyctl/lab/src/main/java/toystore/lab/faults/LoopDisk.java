@@ -165,7 +165,7 @@ public final class LoopDisk {
     }
     unsynced = UnsyncedPages.NONE;
     for (DroppedPages dropped : droppedPages) {
-      dropped.pages().remove(mountPoint, dropped.writes().pages());
+      dropped.pages().restoreOldContent(mountPoint, dropped.writes().pages());
     }
     droppedPages.clear();
   }

@@ -30,7 +30,10 @@ public record NetworkFault(
     return new NetworkFault(
         network,
         conditions.cut()
-            ? node + " is cut off from " + inWords(node, others) + conditions.afterCut()
+            ? node
+                + " is cut off from "
+                + inWords(node, others)
+                + conditions.describeDelayAfterCut()
             : links("of " + node + " with " + inWords(node, others), conditions),
         except(node, others)
             .flatMap(other -> Stream.of(new Direction(node, other), new Direction(other, node)))

@@ -148,9 +148,9 @@ final class ProxyConnection implements Runnable {
         if (early > 0) {
           TimeUnit.NANOSECONDS.sleep(early);
         }
-        Duration late = direction.awaitOpen();
-        if (late.isPositive()) {
-          Thread.sleep(late);
+        Duration extraDelay = direction.awaitOpen();
+        if (extraDelay.isPositive()) {
+          Thread.sleep(extraDelay);
         }
         out.write(chunk.bytes);
       } while (!chunk.isEnd());

@@ -20,7 +20,7 @@ record UnsyncedPages(List<Page> pages) {
   static final int PAGE_BYTES = 4096;
   static final UnsyncedPages NONE = new UnsyncedPages(List.of());
 
-  private static final int PIECE_BYTES = 256 * PAGE_BYTES;
+  private static final int CHUNK_BYTES = 256 * PAGE_BYTES;
 
   /**
    * One unsynced page.
@@ -69,9 +69,9 @@ record UnsyncedPages(List<Page> pages) {
       throws IOException {
     try (RandomAccessFile written = new RandomAccessFile(file.toFile(), "r");
         RandomAccessFile disk = new RandomAccessFile(onDisk.toFile(), "r")) {
-      for (long start = 0; start < written.length(); start += PIECE_BYTES) {
-        byte[] now = read(written, start, PIECE_BYTES);
-        byte[] before = read(disk, start, PIECE_BYTES);
+      for (long start = 0; start < written.length(); start += CHUNK_BYTES) {
+        byte[] now = read(written, start, CHUNK_BYTES);
+        byte[] before = read(disk, start, CHUNK_BYTES);
         if (!Arrays.equals(now, before)) {
           for (int at = 0; at < now.length; at += PAGE_BYTES) {
             byte[] page = page(now, at);
@@ -85,9 +85,9 @@ record UnsyncedPages(List<Page> pages) {
     }
   }
 
-  private static byte[] page(byte[] piece, int at) {
+  private static byte[] page(byte[] chunk, int at) {
     return Arrays.copyOfRange(
-        piece, Math.min(at, piece.length), Math.min(at + PAGE_BYTES, piece.length));
+        chunk, Math.min(at, chunk.length), Math.min(at + PAGE_BYTES, chunk.length));
   }
 
   private static byte[] read(RandomAccessFile file, long position, int length) throws IOException {
@@ -116,7 +116,7 @@ record UnsyncedPages(List<Page> pages) {
    * @param writtenAgain the pages to leave unchanged, because a process has written them again
    *     after they were found to be unsynced
    */
-  void remove(Path mountPoint, Set<PageId> writtenAgain) throws IOException {
+  void restoreOldContent(Path mountPoint, Set<PageId> writtenAgain) throws IOException {
     for (Page page : pages) {
       if (!writtenAgain.contains(page.id())) {
         replace(mountPoint, page, Arrays.copyOf(page.onDisk, page.written.length));

@@ -33,7 +33,7 @@ import toystore.toyctl.cluster.ParallelTasks;
  * restarts its nodes, and waits for it to become ready. Slowness is not a fault, so the grader
  * keeps retrying a failed check until the wait limit has passed.
  *
- * @param patience the wait limit (option {@code --wait}): the longest time to wait for one answer,
+ * @param waitLimit the wait limit (option {@code --wait}): the longest time to wait for one answer,
  *     or for the store to become ready
  * @param atStart a list to which this class adds two snapshots of the replicas' orders: one of the
  *     submitted files before the nodes start, and one after the first sale
@@ -42,8 +42,8 @@ record GradedStore(
     StoreFile file,
     GradedNodes nodes,
     ShopClient client,
-    StoreHabits habits,
-    Duration patience,
+    GradedStoreTraits traits,
+    Duration waitLimit,
     List<Records> atStart) {
   static final String OLD_ORDERS = "The store began with old orders.";
 
@@ -55,7 +55,7 @@ record GradedStore(
    * The pauses before the retries in {@link #awaitSale}, as divisors of the wait limit. For
    * example, 32 means a pause of 1/32 of the limit. The pauses add up to the whole limit.
    */
-  private static final List<Integer> PAUSES = List.of(32, 32, 16, 8, 4, 2);
+  private static final List<Integer> RETRY_PAUSE_DIVISORS = List.of(32, 32, 16, 8, 4, 2);
 
   /** Thrown to end a stage early when its remaining steps could reveal nothing more. */
   static final class StageOver extends RuntimeException {
@@ -82,7 +82,7 @@ record GradedStore(
    * passed or a node has exited, checks it one last time and returns that result.
    */
   boolean await(Probe condition) throws InterruptedException {
-    return await(Deadline.in(patience), condition);
+    return await(Deadline.in(waitLimit), condition);
   }
 
   private boolean await(Deadline deadline, Probe condition) throws InterruptedException {
@@ -144,7 +144,7 @@ record GradedStore(
       if (stock.isEmpty()) {
         throw new StageOver(new StageChecker(client.history()).failed(unreadable));
       }
-      habits.notes.add("Only these products are used: " + String.join(", ", stock.keySet()) + ".");
+      traits.notes.add("Only these products are used: " + String.join(", ", stock.keySet()) + ".");
     }
     return stock;
   }
@@ -176,16 +176,16 @@ record GradedStore(
    */
   void awaitSale(StockBudget budget) throws InterruptedException {
     Call last = null;
-    for (int tries = 0; tries <= PAUSES.size(); tries++) {
+    for (int tries = 0; tries <= RETRY_PAUSE_DIVISORS.size(); tries++) {
       if (tries > 0) {
-        Thread.sleep(patience.dividedBy(PAUSES.get(tries - 1)));
+        Thread.sleep(waitLimit.dividedBy(RETRY_PAUSE_DIVISORS.get(tries - 1)));
       }
       if (budget.units() == 0) {
         return;
       }
       last = client.ask(budget.takeOne(), ANYTHING);
       if (last.reply().succeeded()) {
-        habits.hasSold = true;
+        traits.hasSold = true;
         return;
       }
       if (last.reply().timedOut()
@@ -194,12 +194,12 @@ record GradedStore(
         throw new StageOver(new StageChecker(client.history()).failed(last));
       }
     }
-    if (!habits.hasSold && budget.units() > 0) {
-      habits.takesForms = true;
-      habits.hasSold = client.ask(budget.takeOne(), ANYTHING).reply().succeeded();
-      habits.takesForms = habits.hasSold;
-      if (habits.hasSold) {
-        habits.notes.add("A purchase as JSON fails, so purchases are sent as forms.");
+    if (!traits.hasSold && budget.units() > 0) {
+      traits.takesForms = true;
+      traits.hasSold = client.ask(budget.takeOne(), ANYTHING).reply().succeeded();
+      traits.takesForms = traits.hasSold;
+      if (traits.hasSold) {
+        traits.notes.add("A purchase as JSON fails, so purchases are sent as forms.");
         return;
       }
     }
@@ -211,17 +211,17 @@ record GradedStore(
    * the replicas contain orders from before the stage.
    */
   void awaitReplicasAtStart() throws InterruptedException {
-    RecordComparison start = awaitAgreement(habits.differsAtStart ? pause() : patience, true);
-    habits.differsAtStart = !start.findings().isEmpty();
+    RecordComparison start = awaitAgreement(traits.differsAtStart ? shortWait() : waitLimit, true);
+    traits.differsAtStart = !start.findings().isEmpty();
     if (start.mostOrders() > client.history().purchases().size()) {
-      habits.notes.add(OLD_ORDERS);
+      traits.notes.add(OLD_ORDERS);
     }
   }
 
   /** Gives a restarted replica time to catch up before the next purchase. */
-  void awaitReturn() throws InterruptedException {
+  void awaitCatchUp() throws InterruptedException {
     awaitReads();
-    var _ = awaitAgreement(pause(), false);
+    var _ = awaitAgreement(shortWait(), false);
   }
 
   /**
@@ -229,9 +229,9 @@ record GradedStore(
    * and returns the last comparison.
    */
   RecordComparison compareReplicas() throws InterruptedException {
-    RecordComparison result = awaitAgreement(patience, false);
+    RecordComparison result = awaitAgreement(waitLimit, false);
     if (result.hasOldDifferences()) {
-      habits.notes.add(
+      traits.notes.add(
           "The replicas' files differ in orders of earlier tests, which are not judged. They can still confuse the store.");
     }
     return result;
@@ -287,9 +287,10 @@ record GradedStore(
   private RecordComparison awaitAgreement(Duration limit, boolean isStart)
       throws InterruptedException {
     Deadline deadline = Deadline.in(limit);
-    boolean blind = habits.hidesOrders || !file.replicas().stream().allMatch(Node::showsOrders);
-    if (blind) {
-      Thread.sleep(pause());
+    boolean ordersUnreadable =
+        traits.ordersUnreadable || !file.replicas().stream().allMatch(Node::showsOrders);
+    if (ordersUnreadable) {
+      Thread.sleep(shortWait());
     }
     List<RecordComparison> seen = new ArrayList<>();
     var _ =
@@ -302,10 +303,12 @@ record GradedStore(
                 atStart.add(now);
               }
               seen.add(RecordComparison.of(now, atStart, client.history()));
-              return blind ? seen.getLast().findings().isEmpty() : seen.getLast().agrees();
+              return ordersUnreadable
+                  ? seen.getLast().findings().isEmpty()
+                  : seen.getLast().agrees();
             });
-    if (limit.equals(patience)) {
-      habits.hidesOrders = !seen.getLast().unread().isEmpty();
+    if (limit.equals(waitLimit)) {
+      traits.ordersUnreadable = !seen.getLast().unread().isEmpty();
     }
     return seen.getLast();
   }
@@ -314,8 +317,8 @@ record GradedStore(
    * Returns a sixth of the wait limit. The grader waits this long when it may be unable to observe
    * that the store is ready.
    */
-  Duration pause() {
-    return patience.dividedBy(6);
+  Duration shortWait() {
+    return waitLimit.dividedBy(6);
   }
 
   private Records records(List<Node> replicas) throws InterruptedException {
@@ -325,7 +328,7 @@ record GradedStore(
             replicas,
             node -> {
               try {
-                return nodes.orders(node, patience);
+                return nodes.orders(node, waitLimit);
               } catch (IOException e) {
                 return e;
               }

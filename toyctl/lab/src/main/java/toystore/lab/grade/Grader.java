@@ -31,23 +31,23 @@ import toystore.toyctl.cluster.ToyctlException;
  */
 public final class Grader {
   private final long seed;
-  private final Duration patience;
+  private final Duration waitLimit;
   private final Consumer<String> progress;
-  private final StoreHabits habits = new StoreHabits();
+  private final GradedStoreTraits traits = new GradedStoreTraits();
   private final List<StageResult> results = new ArrayList<>();
   private boolean started;
-  private Duration probation = Duration.ZERO;
+  private Duration gracePeriod = Duration.ZERO;
   private @Nullable ToyctlException obstacle;
 
   /**
    * Creates a grader without starting anything.
    *
-   * @param patience the longest time to wait for an answer, or for the replicas to agree. The start
-   *     of a node may take 3 times as long, and the build 20 times
+   * @param waitLimit the longest time to wait for an answer, or for the replicas to agree. The
+   *     start of a node may take 3 times as long, and the build 20 times
    */
-  public Grader(long seed, Duration patience, Consumer<String> progress) {
+  public Grader(long seed, Duration waitLimit, Consumer<String> progress) {
     this.seed = seed;
-    this.patience = patience;
+    this.waitLimit = waitLimit;
     this.progress = progress;
   }
 
@@ -62,33 +62,33 @@ public final class Grader {
    */
   public void run(Path path, List<GradeStage> stages, Consumer<StageResult> onResult)
       throws IOException, InterruptedException {
-    String rest = "the run has ended early";
+    String skipReason = "the run has ended early";
     try {
       StoreFile file = StoreFileReader.read(path);
       List<Path> orders =
           file.replicas().stream().map(Node::orders).filter(Objects::nonNull).toList();
       if (Set.copyOf(orders).size() < orders.size()) {
-        habits.notes.add("Two replicas have the same file as 'orders', so they cannot differ.");
+        traits.notes.add("Two replicas have the same file as 'orders', so they cannot differ.");
       }
       if (!file.otherForms().isEmpty()) {
-        habits.notes.add(
+        traits.notes.add(
             "The store's file describes another form than the assignment's, with '%s'."
                 .formatted(String.join("', '", file.otherForms())));
       }
-      try (FolderCopies copies = new FolderCopies(file, habits.notes::add)) {
-        copies.build(patience.multipliedBy(20));
+      try (FolderCopies copies = new FolderCopies(file, traits.notes::add)) {
+        copies.build(waitLimit.multipliedBy(20));
         for (GradeStage stage : stages) {
           results.add(run(stage, file, copies));
           onResult.accept(results.getLast());
         }
       }
     } catch (ToyctlException e) {
-      rest = blockedBy(e);
+      skipReason = blockedBy(e);
     } finally {
       // Mark the remaining stages as skipped, so that the finished stages can still be reported
       // after an error or Ctrl-C.
       for (GradeStage stage : stages.subList(results.size(), stages.size())) {
-        results.add(StageResult.skip(stage, rest));
+        results.add(StageResult.skip(stage, skipReason));
         if (started) {
           onResult.accept(results.getLast());
         }
@@ -101,7 +101,7 @@ public final class Grader {
 
   /** Returns the report of the stages that have ended so far. */
   public GradeReport report() {
-    return new GradeReport(seed, List.copyOf(results), List.copyOf(habits.notes));
+    return new GradeReport(seed, List.copyOf(results), List.copyOf(traits.notes));
   }
 
   /** Returns whether the store has started successfully in at least one stage. */
@@ -120,25 +120,25 @@ public final class Grader {
 
   private StageResult run(GradeStage stage, StoreFile file, FolderCopies copies)
       throws IOException, InterruptedException {
-    String cannotSell = habits.cannotSell;
+    String cannotSell = traits.cannotSell;
     if (cannotSell != null) {
       return StageResult.skip(stage, cannotBegin(cannotSell));
     }
     if (file.replicas().size() < stage.replicas) {
       return StageResult.skip(stage, "the file has too few nodes with the role order");
     }
-    try (GradedNodes nodes = new GradedNodes(file, copies, patience.multipliedBy(3), progress)) {
-      nodes.setProbation(probation);
-      Dialects dialects = new Dialects(file.fields(), habits.notes::add, (_, _) -> {});
-      ShopClient client = new ShopClient(file, habits, dialects, patience);
+    try (GradedNodes nodes = new GradedNodes(file, copies, waitLimit.multipliedBy(3), progress)) {
+      nodes.setGracePeriod(gracePeriod);
+      Dialects dialects = new Dialects(file.fields(), traits.notes::add, (_, _) -> {});
+      ShopClient client = new ShopClient(file, traits, dialects, waitLimit);
       StageResult result =
-          run(stage, new GradedStore(file, nodes, client, habits, patience, new ArrayList<>()));
+          run(stage, new GradedStore(file, nodes, client, traits, waitLimit, new ArrayList<>()));
       started = true;
       return result;
     } catch (GradedNodes.LatePortFailure _) {
       progress.accept(
           "a node has failed at its second port; repeating the stage with slower starts");
-      probation = patience.dividedBy(6);
+      gracePeriod = waitLimit.dividedBy(6);
       return run(stage, file, copies);
     } catch (ToyctlException e) {
       if (!started) {
@@ -161,7 +161,7 @@ public final class Grader {
       throws IOException, InterruptedException {
     List<GradeFinding> findings = new ArrayList<>();
     StageScripts scripts = null;
-    boolean whole = false;
+    boolean completed = false;
     try {
       // Seed each stage separately, so that its random choices do not depend on which stages ran
       // before it.
@@ -171,7 +171,7 @@ public final class Grader {
         return StageResult.skip(stage, "the products have too little stock; give each 100");
       }
       scripts.run(stage);
-      whole = true;
+      completed = true;
     } catch (GradedStore.StageOver over) {
       findings.addAll(over.findings);
     }
@@ -191,11 +191,11 @@ public final class Grader {
     if (files != null) {
       findings.addAll(files.findings());
     }
-    if (!habits.hasSold && !findings.isEmpty()) {
-      habits.cannotSell = findings.getFirst().sentence();
+    if (!traits.hasSold && !findings.isEmpty()) {
+      traits.cannotSell = findings.getFirst().sentence();
     }
 
-    LastSteps last = new LastSteps(store);
+    ExtraStageChecks last = new ExtraStageChecks(store);
     boolean skipped = false;
     List<String> remarks = new ArrayList<>();
     if (stage == GradeStage.API) {
@@ -204,16 +204,16 @@ public final class Grader {
       skipped = true;
       remarks.add(cannotBegin(findings.getFirst().sentence()));
       findings.clear();
-    } else if (stage == GradeStage.CACHE && whole) {
+    } else if (stage == GradeStage.CACHE && completed) {
       remarks.add(last.lookForCache(store.client().history().sales().getFirst().order().name()));
     } else if (files == null && stage.replicas > 0) {
       remarks.add("it has ended before the replicas were compared");
     } else if (files != null && stage.isBasic() && findings.isEmpty()) {
       Node returned = stage.victim(store.file());
-      LastSteps.Survivors alone = last.askAlone(returned, files.compared());
+      ExtraStageChecks.Survivors alone = last.askAlone(returned, files.compared());
       findings.addAll(alone.findings());
       if (findings.isEmpty() && !files.compared().contains(returned.name())) {
-        skipped = !alone.showAll();
+        skipped = !alone.allOrdersReturned();
         remarks.add(
             (skipped
                     ? "the orders of %s were not seen, neither in 'orders' nor when it was asked alone"
@@ -243,11 +243,11 @@ public final class Grader {
    * lines suggest a {@code fields} section for the store's YAML file that would make the answers to
    * product queries, purchases and order queries readable.
    */
-  private static void addFittingFields(List<GradeFinding> findings, LastSteps last)
+  private static void addFittingFields(List<GradeFinding> findings, ExtraStageChecks last)
       throws InterruptedException {
     List<GradeFinding> forms =
         findings.stream().filter(each -> each.hasCause(UsualCause.OTHER_FORM)).toList();
-    List<String> lines = forms.isEmpty() ? List.of() : last.fittingFields();
+    List<String> lines = forms.isEmpty() ? List.of() : last.suggestFields();
     if (!lines.isEmpty()) {
       findings.set(findings.indexOf(forms.getFirst()), forms.getFirst().with(lines));
     }

@@ -27,10 +27,10 @@ record Manual(Path home) {
    * Returns one section as HTML, given its file and anchor, such as {@code
    * docs/guides/lessons.md#a-stale-cache}.
    */
-  String section(String place) {
-    String text = String.join("\n", lines(place));
+  String section(String location) {
+    String text = String.join("\n", lines(location));
     if (text.isEmpty()) {
-      return "<p>See " + place + " in the toy store's manual.</p>";
+      return "<p>See " + location + " in the toy store's manual.</p>";
     }
     return BLOCK
         .matcher(HtmlText.escape(text))
@@ -39,7 +39,7 @@ record Manual(Path home) {
         .collect(
             Collectors.joining(
                 "\n",
-                "<p>From " + place.split("#", 2)[0] + " in the toy store's manual:</p>\n",
+                "<p>From " + location.split("#", 2)[0] + " in the toy store's manual:</p>\n",
                 ""));
   }
 
@@ -61,8 +61,8 @@ record Manual(Path home) {
    * Returns the Markdown lines of a section, or an empty list if the file or the section is
    * missing.
    */
-  private List<String> lines(String place) {
-    String[] fileAndAnchor = place.split("#", 2);
+  private List<String> lines(String location) {
+    String[] fileAndAnchor = location.split("#", 2);
     try {
       return Files.readAllLines(home.resolve(fileAndAnchor[0])).stream()
           .dropWhile(line -> !line.equalsIgnoreCase("## " + fileAndAnchor[1].replace('-', ' ')))

@@ -53,11 +53,11 @@ final class PlainHttp {
     try (Socket socket = port.connect(limit)) {
       socket.getOutputStream().write(request.getBytes(UTF_8));
       InputStream in = socket.getInputStream();
-      byte[] piece = new byte[16_384];
+      byte[] buffer = new byte[16_384];
       while (!deadline.passed() && received.size() < MOST_BYTES) {
         socket.setSoTimeout((int) deadline.timeLimit().toMillis());
-        int length = read(in, piece);
-        received.write(piece, 0, Math.max(0, length));
+        int length = read(in, buffer);
+        received.write(buffer, 0, Math.max(0, length));
         Answer answer = parse(received.toString(ISO_8859_1), length < 0);
         if (answer != null) {
           return answer;
@@ -77,9 +77,9 @@ final class PlainHttp {
    * Reads from the connection, and treats a reset as the end of the stream. A server that closes
    * the connection without having read the whole request causes a reset after its response.
    */
-  private static int read(InputStream in, byte[] piece) throws IOException {
+  private static int read(InputStream in, byte[] buffer) throws IOException {
     try {
-      return in.read(piece);
+      return in.read(buffer);
     } catch (SocketException _) {
       return -1;
     }

@@ -32,17 +32,17 @@ final class ShopClient {
   private static final int SHOWN_CHARACTERS = 200;
 
   private final StoreFile file;
-  private final StoreHabits habits;
+  private final GradedStoreTraits traits;
   private final Dialects dialects;
-  private final Duration patience;
+  private final Duration waitLimit;
   private final long origin = System.nanoTime();
   private final Queue<StageEvent> events = new ConcurrentLinkedQueue<>();
 
-  ShopClient(StoreFile file, StoreHabits habits, Dialects dialects, Duration patience) {
+  ShopClient(StoreFile file, GradedStoreTraits traits, Dialects dialects, Duration waitLimit) {
     this.file = file;
-    this.habits = habits;
+    this.traits = traits;
     this.dialects = dialects;
-    this.patience = patience;
+    this.waitLimit = waitLimit;
   }
 
   long now() {
@@ -58,7 +58,7 @@ final class ShopClient {
   }
 
   Call ask(ShopRequest request, Expected expected) throws InterruptedException {
-    return ask(request, expected, patience);
+    return ask(request, expected, waitLimit);
   }
 
   Call ask(ShopRequest request, Expected expected, Duration limit) throws InterruptedException {
@@ -73,10 +73,10 @@ final class ShopClient {
       reply = dialects.read(request, answer.status(), answer.body());
       received = answer.status() + " " + answer.body();
       if (answer.endsWithClose()) {
-        habits.notes.add("An answer has no length, and ends with its connection.");
+        traits.notes.add("An answer has no length, and ends with its connection.");
       }
       if (expected == Expected.REFUSAL && answer.status() >= 500) {
-        habits.notes.add("A refusal has the status of a server's error.");
+        traits.notes.add("A refusal has the status of a server's error.");
       }
     } catch (SocketTimeoutException _) {
       reply = new ShopReply.Unanswered(true);
@@ -126,7 +126,7 @@ final class ShopClient {
       form.add(encoded(field.getKey()) + "=" + encoded(value.toString()));
       json.add(json(field.getKey()) + ": " + json(value));
     }
-    return (habits.takesForms ? form : json).toString();
+    return (traits.takesForms ? form : json).toString();
   }
 
   static String json(Object value) {
@@ -134,7 +134,7 @@ final class ShopClient {
   }
 
   private String http(String line, String body) {
-    String type = habits.takesForms ? "application/x-www-form-urlencoded" : "application/json";
+    String type = traits.takesForms ? "application/x-www-form-urlencoded" : "application/json";
     return line
         + " HTTP/1.1\r\nHost: "
         + file.url().getRawAuthority()

@@ -95,7 +95,7 @@ final class StageScripts {
     store.awaitSale(budget);
     store.awaitReplicasAtStart();
     if (stage != GradeStage.CACHE) {
-      sellCalmly();
+      buySequentially();
     }
     if (stage != GradeStage.API && !new StageChecker(client.history()).findings().isEmpty()) {
       throw new StageOver();
@@ -104,7 +104,7 @@ final class StageScripts {
     switch (stage) {
       case API -> api();
       case CACHE -> cache();
-      case FOLLOWER, LEADER -> replicaReturns(stage.victim(store.file()));
+      case FOLLOWER, LEADER -> killAndRestart(stage.victim(store.file()));
       case RACE -> race();
       case CRASH -> crash();
       case RESTART -> restart();
@@ -117,7 +117,7 @@ final class StageScripts {
    * occur even without kills or concurrent clients. The last product is not bought unless it is the
    * only one, because {@link #api} needs an untouched product.
    */
-  private void sellCalmly() throws InterruptedException {
+  private void buySequentially() throws InterruptedException {
     List<String> products = budget.products();
     List<String> first = products.stream().limit(Math.max(1, products.size() - 1)).toList();
     for (Buy buy : budget.take(Math.min(3, budget.units() / 3), first)) {
@@ -145,7 +145,7 @@ final class StageScripts {
     if (first.order().number() > 0
         && client.history().purchases().getFirst().equals(first.call())
         && ask(new ReadOrder(first.order().number() - 1), ANYTHING).reply().succeeded()) {
-      store.habits().notes.add(GradedStore.OLD_ORDERS);
+      store.traits().notes.add(GradedStore.OLD_ORDERS);
     }
   }
 
@@ -186,7 +186,7 @@ final class StageScripts {
     }
   }
 
-  private void replicaReturns(Node replica) throws IOException, InterruptedException {
+  private void killAndRestart(Node replica) throws IOException, InterruptedException {
     buy(1, SUCCESS);
     client.add(new Kill(client.now(), replica.name()));
     store.nodes().crash(replica);
@@ -194,7 +194,7 @@ final class StageScripts {
     readOrders();
     store.nodes().kill(List.of(replica));
     store.restart(List.of(replica), replica.name());
-    store.awaitReturn();
+    store.awaitCatchUp();
     buy(3, SUCCESS);
     readOrders();
     // Place one more order and do not read it. No cache then contains it when the grader later
@@ -207,11 +207,11 @@ final class StageScripts {
     // Use only two products, because concurrent purchases conflict only if they are for the same
     // product.
     List<String> few = budget.products().stream().limit(2).toList();
-    rush(budget.take(Math.min(80, budget.share(2)), few));
+    rush(budget.take(Math.min(80, budget.purchasesPerRound(2)), few));
     int failures = client.history().failures().size();
     if (failures > 0) {
       store
-          .habits()
+          .traits()
           .notes
           .add(
               "In the stage race, %d purchases failed although their stock was there."
@@ -272,7 +272,7 @@ final class StageScripts {
     Collections.shuffle(victims, random);
     victims.addFirst(leader);
     victims.add(leader);
-    int perRound = Math.clamp(budget.share(victims.size() + 1), 3, 60);
+    int perRound = Math.clamp(budget.purchasesPerRound(victims.size() + 1), 3, 60);
     for (Node victim : victims) {
       comparison = null;
       List<Buy> rush = budget.take(perRound - perRound / 4);
@@ -284,7 +284,7 @@ final class StageScripts {
           index -> {
             if (index == killAt) {
               client.add(new Kill(client.now(), victim.name()));
-              store.nodes().signal(victim);
+              store.nodes().killWithoutWaiting(victim);
               killed.set(true);
             }
           });
@@ -295,7 +295,7 @@ final class StageScripts {
         store.kill(List.of(victim), victim.name());
       }
       restartWhileBuying(victim, budget.take(perRound / 4));
-      store.awaitReturn();
+      store.awaitCatchUp();
       store.awaitSale(budget);
       comparison = store.compareReplicas();
       if (!comparison.findings().isEmpty()) {
@@ -341,7 +341,7 @@ final class StageScripts {
     buy(2, TRUTH);
     store.kill(store.file().nodes(), Kill.EVERY_NODE);
     store.restart(store.file().nodes(), Kill.EVERY_NODE);
-    store.awaitReturn();
+    store.awaitCatchUp();
     boolean kept = store.await(ordersAndStock());
     store.awaitSale(budget);
     buy(3, TRUTH);
@@ -391,7 +391,7 @@ final class StageScripts {
   private void buyTogether(List<Buy> purchases, IntConsumer before) throws InterruptedException {
     CountDownLatch ready = new CountDownLatch(CLIENTS);
     AtomicInteger next = new AtomicInteger();
-    Deadline end = Deadline.in(store.patience().multipliedBy(2));
+    Deadline end = Deadline.in(store.waitLimit().multipliedBy(2));
     ParallelTasks.forEach(
         IntStream.range(0, CLIENTS).boxed().toList(),
         number -> {

@@ -83,7 +83,7 @@ final class StockBudget {
    * Returns how many purchases of average size each round can make if the remaining budget is
    * divided equally among the rounds.
    */
-  long share(int rounds) {
+  long purchasesPerRound(int rounds) {
     return 2 * units() / (1 + largest) / rounds;
   }
 }

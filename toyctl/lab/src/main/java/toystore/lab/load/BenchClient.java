@@ -35,7 +35,7 @@ final class BenchClient {
 
   private final int index;
   private final URI frontEnd;
-  private final List<BenchRequest.Turn> requests;
+  private final List<BenchRequest.Iteration> requests;
   private final Duration timeout;
   private final BenchMeasurements measurements;
 
@@ -62,10 +62,10 @@ final class BenchClient {
      * Returns the time at which a client must send its request with the given sequence number. The
      * clients send in round-robin order at even intervals, which avoids bursts.
      */
-    private long due(long turn, int client) {
+    private long due(long iteration, int client) {
       return rate == null
           ? System.nanoTime()
-          : beginNanos + (long) ((turn * clients + client) * (1e9 / rate));
+          : beginNanos + (long) ((iteration * clients + client) * (1e9 / rate));
     }
   }
 
@@ -79,7 +79,7 @@ final class BenchClient {
   BenchClient(
       int index,
       URI frontEnd,
-      List<BenchRequest.Turn> requests,
+      List<BenchRequest.Iteration> requests,
       Duration timeout,
       BenchMeasurements measurements) {
     this.index = index;
@@ -102,8 +102,8 @@ final class BenchClient {
   /** Sends requests until the schedule is over, and then disconnects. */
   void run(Schedule schedule) {
     try {
-      for (long turn = 0; ; turn++) {
-        long due = schedule.due(turn, index);
+      for (long iteration = 0; ; iteration++) {
+        long due = schedule.due(iteration, index);
         if (schedule.isOver(due)) {
           return;
         }
@@ -115,7 +115,7 @@ final class BenchClient {
         if (schedule.isOver(sent)) {
           return;
         }
-        String answer = send(requests.get((int) ((turn + index) % requests.size())));
+        String answer = send(requests.get((int) ((iteration + index) % requests.size())));
         long now = System.nanoTime();
         measurements.record(answer, now - (schedule.rate == null ? sent : due), now - sent);
       }
@@ -133,9 +133,9 @@ final class BenchClient {
   }
 
   /** Sends a request and returns the status of the response, or "no answer". */
-  private String send(BenchRequest.Turn turn) {
+  private String send(BenchRequest.Iteration iteration) {
     try {
-      return Integer.toString(turn.take(this::exchange));
+      return Integer.toString(iteration.take(this::exchange));
     } catch (IOException _) {
       disconnect();
       LockSupport.parkNanos(RECONNECT_NANOS);

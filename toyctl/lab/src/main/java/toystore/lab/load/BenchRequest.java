@@ -36,7 +36,7 @@ public enum BenchRequest {
    * the status of the last response.
    */
   @FunctionalInterface
-  interface Turn {
+  interface Iteration {
     int take(Wire wire) throws IOException;
   }
 
@@ -44,7 +44,7 @@ public enum BenchRequest {
    * Returns an iteration that reads or buys the product at {@code index}. A checkout also buys the
    * next two products of the list.
    */
-  Turn turn(URI frontEnd, List<String> products, int index) {
+  Iteration iteration(URI frontEnd, List<String> products, int index) {
     if (this == CHECKOUT) {
       Basket basket =
           Basket.of(

@@ -89,9 +89,9 @@ public final class BenchRun {
       CountDownLatch prepared,
       CompletableFuture<BenchClient.Schedule> schedule) {
     URI frontEnd = frontEnds.get(index % frontEnds.size());
-    List<BenchRequest.Turn> requests =
+    List<BenchRequest.Iteration> requests =
         IntStream.range(0, products.size())
-            .mapToObj(i -> request.turn(frontEnd, products, i))
+            .mapToObj(i -> request.iteration(frontEnd, products, i))
             .toList();
     BenchClient client = new BenchClient(index, frontEnd, requests, timeout, measurements);
     Runnable work =

@@ -32,7 +32,7 @@ public final class CaseClient {
   private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
 
   /** The HTTP status with which a node asks the client to repeat the request later. */
-  private static final int NOT_NOW = 503;
+  private static final int SERVICE_UNAVAILABLE = 503;
 
   /** The HTTP status with which a replica says that it is not the leader. */
   private static final int MISDIRECTED = 421;
@@ -80,7 +80,7 @@ public final class CaseClient {
     Deadline deadline = Deadline.in(TIMEOUT);
     while (true) {
       ApiHttpClient.Response response = http.get(config.url(node) + path, deadline.timeLimit());
-      if (response.status() != NOT_NOW || deadline.passed()) {
+      if (response.status() != SERVICE_UNAVAILABLE || deadline.passed()) {
         return answer(response);
       }
       deadline.pause(RETRY_PAUSE);
@@ -149,7 +149,8 @@ public final class CaseClient {
   public <A> A call(Node node, CallRequest<?, A> message) throws IOException, InterruptedException {
     Deadline deadline = Deadline.in(TIMEOUT);
     NodeReply reply = send(node, message);
-    while ((reply.status() == MISDIRECTED || reply.status() == NOT_NOW) && !deadline.passed()) {
+    while ((reply.status() == MISDIRECTED || reply.status() == SERVICE_UNAVAILABLE)
+        && !deadline.passed()) {
       deadline.pause(RETRY_PAUSE);
       reply = send(node, message);
     }

@@ -17,7 +17,7 @@ import toystore.toyctl.cluster.HtmlText;
  * browser to load anything else.
  */
 public final class ReplayPage {
-  private static final Pattern PLACE = Pattern.compile("\\{([a-z-]+)}");
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-z-]+)}");
 
   private ReplayPage() {}
 
@@ -43,11 +43,11 @@ public final class ReplayPage {
             // Escapes "<". Otherwise a string in the JSON could close the HTML element that
             // contains the JSON.
             "world", new String(Json.toJson(world), UTF_8).replace("<", "\\u003c"));
-    return PLACE
+    return PLACEHOLDER
         .matcher(ReportPage.resource("replay.html"))
-        .replaceAll(place ->
+        .replaceAll(placeholder ->
             Matcher.quoteReplacement(
-                Objects.requireNonNull(parts.get(place.group(1)), place.group())));
+                Objects.requireNonNull(parts.get(placeholder.group(1)), placeholder.group())));
   }
 
   /**

@@ -538,10 +538,10 @@ final class RaftSimulation {
         && leader.raft().commitIndex() >= leader.raft().firstIndexOfTerm()
         && members.stream()
             .filter(member -> leader.raft().members().contains(member.name()))
-            .allMatch(member -> hasAllOf(leader, member));
+            .allMatch(member -> agreesWithLeader(leader, member));
   }
 
-  private static boolean hasAllOf(SimulatedMember leader, SimulatedMember member) {
+  private static boolean agreesWithLeader(SimulatedMember leader, SimulatedMember member) {
     long last = leader.log().lastIndex();
     return member.log().lastIndex() == last
         && member.raft().commitIndex() == last

@@ -69,7 +69,7 @@ final class SimulatedChanges {
   boolean step(SimulatedMember leader, SimulatedMember other, long now) {
     MemberList before = leader.raft().members();
     if (leader.isLeader() && leader != other && random.nextInt(15) == 0) {
-      change(leader.raft(), learnerOf(leader.raft(), other.member()), now);
+      change(leader.raft(), chooseMemberToChange(leader.raft(), other.member()), now);
     }
     boolean changed = !before.equals(leader.raft().members());
     if (random.nextInt(20) == 0) {
@@ -84,7 +84,7 @@ final class SimulatedChanges {
    * future member that is catching up), usually returns the learner, so that it gets added.
    * Otherwise returns {@code other}.
    */
-  private Member learnerOf(Raft leader, Member other) {
+  private Member chooseMemberToChange(Raft leader, Member other) {
     Member last = leader.followers().isEmpty() ? other : leader.followers().getLast();
     return leader.members().contains(last.name()) || random.nextInt(4) == 0 ? other : last;
   }

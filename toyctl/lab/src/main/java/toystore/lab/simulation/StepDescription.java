@@ -333,7 +333,7 @@ final class StepDescription {
       effects.add("starts an election in term " + is.term());
     } else if (is.role().equals(LEADER) && !was.role().equals(LEADER)) {
       effects.add("becomes the leader of term " + is.term());
-    } else if (is.term() > was.term() && !names(action, is.term())) {
+    } else if (is.term() > was.term() && !mentionsTerm(action, is.term())) {
       effects.add("moves to term " + is.term());
     }
     if (appends) {
@@ -349,7 +349,7 @@ final class StepDescription {
   }
 
   /** Returns whether the text already mentions the Raft term with this number. */
-  private static boolean names(String text, long term) {
+  private static boolean mentionsTerm(String text, long term) {
     return text.matches(".*\\bterm " + term + "\\b.*");
   }
 

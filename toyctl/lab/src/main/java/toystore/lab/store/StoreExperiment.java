@@ -18,17 +18,17 @@ public interface StoreExperiment {
    * hold or the experiment fails, this method keeps the store's data and log files, and prints
    * their path. If the thread is interrupted, this method deletes the store.
    *
-   * @param ownerTime how long the experiment may continue after this JVM has begun to shut down.
-   *     After this time, a shutdown hook closes the store
+   * @param shutdownGrace how long the experiment may continue after this JVM has begun to shut
+   *     down. After this time, a shutdown hook closes the store
    * @return whether all promises held
    */
   static boolean run(
       ThrowawayStorePlan plan,
       Distribution distribution,
-      Duration ownerTime,
+      Duration shutdownGrace,
       StoreExperiment experiment)
       throws IOException, InterruptedException {
-    try (ThrowawayStore store = ThrowawayStore.start(plan, distribution, ownerTime)) {
+    try (ThrowawayStore store = ThrowawayStore.start(plan, distribution, shutdownGrace)) {
       store.keepFiles(true);
       try {
         boolean holds = experiment.holds(store);

@@ -65,14 +65,14 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
   private final FaultyDisks disks;
   private final AtomicBoolean closed = new AtomicBoolean();
   private final CountDownLatch released = new CountDownLatch(1);
-  private final Duration ownerTime;
+  private final Duration shutdownGrace;
   private volatile boolean keepFiles;
   private final Thread shutdownHook = Thread.ofPlatform().unstarted(this::closeAtShutdown);
 
-  private ThrowawayStore(ThrowawayStorePlan plan, Distribution distribution, Duration ownerTime)
+  private ThrowawayStore(ThrowawayStorePlan plan, Distribution distribution, Duration shutdownGrace)
       throws IOException {
     this.plan = plan;
-    this.ownerTime = ownerTime;
+    this.shutdownGrace = shutdownGrace;
     this.directory = Files.createTempDirectory("toystore-throwaway");
     this.data = Files.createDirectory(directory.resolve("data"));
     SettingsFiles settings = new SettingsFiles(plan, directory);
@@ -127,14 +127,14 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
    * Starts a store and waits until it accepts purchases. If the store is not ready in time, this
    * method stops the nodes, keeps their data and log files, and prints the path of these files.
    *
-   * @param ownerTime how long the caller may take to close the store after this JVM has begun to
-   *     shut down. After this time, a shutdown hook closes the store
+   * @param shutdownGrace how long the caller may take to close the store after this JVM has begun
+   *     to shut down. After this time, a shutdown hook closes the store
    * @throws IOException if this machine cannot provide the files, ports or disks of the store
    */
   public static ThrowawayStore start(
-      ThrowawayStorePlan plan, Distribution distribution, Duration ownerTime)
+      ThrowawayStorePlan plan, Distribution distribution, Duration shutdownGrace)
       throws IOException, InterruptedException {
-    ThrowawayStore store = new ThrowawayStore(plan, distribution, ownerTime);
+    ThrowawayStore store = new ThrowawayStore(plan, distribution, shutdownGrace);
     try {
       Runtime.getRuntime().addShutdownHook(store.shutdownHook);
       store.startNodes();
@@ -314,7 +314,7 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
    */
   private void closeAtShutdown() {
     try {
-      if (released.await(ownerTime.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (released.await(shutdownGrace.toMillis(), TimeUnit.MILLISECONDS)) {
         return;
       }
     } catch (InterruptedException _) {

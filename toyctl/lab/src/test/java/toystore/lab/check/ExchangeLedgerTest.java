@@ -26,8 +26,8 @@ import toystore.protocol.api.TicketEvent;
 class ExchangeLedgerTest {
   private static final String CHILD = "Premiere child";
   private static final String ADULT = "Premiere adult";
-  private static final ExchangeLedger.Wish WISH =
-      new ExchangeLedger.Wish(0, 1, List.of(new Basket.Line(ADULT, 1)));
+  private static final ExchangeLedger.RequestedExchange WISH =
+      new ExchangeLedger.RequestedExchange(0, 1, List.of(new Basket.Line(ADULT, 1)));
 
   private final Violations violations = new Violations();
   private final ExchangeLedger ledger = new ExchangeLedger(RandomExchanges.VENUE, violations);
@@ -113,8 +113,8 @@ class ExchangeLedgerTest {
   void rightExchange() {
     refund(0, "1.00", null);
     ledger.told(exchange("9.66", "10.34"));
-    ledger.looked(new ExchangeLedger.Look(0, 1, true, List.of("c0"), false));
-    ledger.looked(new ExchangeLedger.Look(0, 1, true, List.of("c0", "c2"), false));
+    ledger.recordReads(new ExchangeLedger.ReadSequence(0, 1, true, List.of("c0"), false));
+    ledger.recordReads(new ExchangeLedger.ReadSequence(0, 1, true, List.of("c0", "c2"), false));
     assertThat(finish("10.34")).isEmpty();
     assertThat(ledger.totals()).isEqualTo(new ExchangeLedger.Totals(1, 1, Map.of()));
   }
@@ -138,7 +138,7 @@ class ExchangeLedgerTest {
   @DisplayName("A read of half an exchange is found, although the feed is right")
   void halfIsSeen(boolean valid, String checkout, String finding) {
     ledger.told(exchange("10", "10"));
-    ledger.looked(new ExchangeLedger.Look(0, 1, valid, List.of(checkout), valid));
+    ledger.recordReads(new ExchangeLedger.ReadSequence(0, 1, valid, List.of(checkout), valid));
     assertFound(finish("10"), finding);
   }
 

@@ -55,7 +55,7 @@ class OwnStoreTest {
     Path log = NodeLog.path(original.data, "grafana");
     ProcessHandle grafana = DetachedProcess.start(List.of("sleep", "600"), log, _ -> {}).toHandle();
     processes.add(grafana);
-    original.runs().writeHelper(RunFile.of("grafana", grafana, "http://127.0.0.1:1", 0));
+    original.runs().writeMonitoringProgram(RunFile.of("grafana", grafana, "http://127.0.0.1:1", 0));
   }
 
   @AfterEach

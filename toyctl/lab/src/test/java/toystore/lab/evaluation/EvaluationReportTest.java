@@ -141,7 +141,7 @@ class EvaluationReportTest {
   @Test
   @DisplayName("A store that gets steadily faster favours none of the measurements")
   void turnsCancelADrift() {
-    List<String> turns = Evaluation.inTurns(List.of("a", "b", "c", "d"));
+    List<String> turns = Evaluation.inAlternatingOrder(List.of("a", "b", "c", "d"));
 
     Map<String, Double> meanPosition =
         IntStream.range(0, turns.size())

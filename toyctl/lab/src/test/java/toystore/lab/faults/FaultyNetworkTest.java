@@ -21,7 +21,7 @@ class FaultyNetworkTest {
   private final StoreConfig config = StoreConfig.load(null).withPortBase(TestPorts.storeBase());
 
   static List<Boolean> ownAddresses() {
-    return FaultyNetwork.hasFurtherAddresses() ? List.of(true, false) : List.of(false);
+    return FaultyNetwork.hasMultipleLoopbackAddresses() ? List.of(true, false) : List.of(false);
   }
 
   @ParameterizedTest
@@ -73,7 +73,7 @@ class FaultyNetworkTest {
   @DisplayName("The description of a fault says which node is on which side")
   void faultsNameTheirSides() throws IOException {
     List<String> all = List.of("order-1", "order-2", "order-3");
-    LinkConditions late = LinkConditions.cutAndLate(Duration.ofMillis(300));
+    LinkConditions late = LinkConditions.cutWithExtraDelay(Duration.ofMillis(300));
     LinkConditions slow = LinkConditions.slow(Duration.ofMillis(50), Duration.ofMillis(30));
     try (FaultyNetwork network = FaultyNetwork.between(config, 1)) {
       assertThat(

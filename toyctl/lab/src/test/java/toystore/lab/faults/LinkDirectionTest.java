@@ -15,7 +15,7 @@ class LinkDirectionTest {
   @DisplayName("Only bytes that waited in the cut are late after it, and never within a group")
   void lateAfterACut(boolean withinGroup, Duration late) throws Exception {
     LinkDirection direction = new LinkDirection(1, withinGroup);
-    direction.set(LinkConditions.cutAndLate(Duration.ofSeconds(30)));
+    direction.set(LinkConditions.cutWithExtraDelay(Duration.ofSeconds(30)));
     FutureTask<Duration> waiting = new FutureTask<>(direction::awaitOpen);
     Thread writer = Thread.ofPlatform().start(waiting);
     await().until(() -> writer.getState() == Thread.State.WAITING);

@@ -70,7 +70,7 @@ public final class RehearseCommand extends ToyctlCommand {
     List<ToyctlException> failures = new ArrayList<>();
     for (Node node : frontEnds) {
       try {
-        RehearsalState state = follow(client, node, ask(client, node, rehearse));
+        RehearsalState state = awaitEnd(client, node, ask(client, node, rehearse));
         states.add(state);
         if (!stop && state.phase() != Phase.FINISHED) {
           failures.add(failure(ExitCode.FAILED, state.sentence(), "toyctl status"));
@@ -128,7 +128,7 @@ public final class RehearseCommand extends ToyctlCommand {
     return nodes.isEmpty() ? config.nodes(Role.FRONTEND).reversed() : nodes;
   }
 
-  private RehearsalState follow(NodeClient client, Node node, RehearsalState first)
+  private RehearsalState awaitEnd(NodeClient client, Node node, RehearsalState first)
       throws InterruptedException {
     Deadline deadline = Deadline.in(LIMIT);
     RehearsalState state = first;
@@ -137,7 +137,7 @@ public final class RehearseCommand extends ToyctlCommand {
       if (deadline.passed()) {
         throw failure(ExitCode.TIMED_OUT, state.sentence(), "toyctl rehearse --stop");
       }
-      if (!announced && state.phase().hasCopies()) {
+      if (!announced && state.phase().hasThrowawayStore()) {
         announced = true;
         output.progress(node.name() + " rehearses");
       }

@@ -57,13 +57,13 @@ public final class DrawCheck {
    * customer's limit, and records the expiry afterwards. So overtaking a checkout within this time
    * before its expiry is no violation.
    */
-  private static final Duration ENDING = Duration.ofSeconds(30);
+  private static final Duration EXPIRY_DELAY = Duration.ofSeconds(30);
 
   /**
    * How far the timestamp of a draw may lie before the pool's opening time. The two can differ,
    * because the catalog's clock opens the pool, whereas the order leader's clock dates the draw.
    */
-  private static final Duration CLOCKS_DIFFER = Duration.ofSeconds(5);
+  private static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(5);
 
   /** The result of the check. */
   public enum Verdict {
@@ -160,7 +160,7 @@ public final class DrawCheck {
      * The time from which overtaking this checkout is no violation, because the checkout expired
      * soon afterwards. It is {@code Long.MAX_VALUE} if the checkout did not expire.
      */
-    long doubtfulFromMs = Long.MAX_VALUE;
+    long expiringFromMs = Long.MAX_VALUE;
 
     /**
      * The start of the run of expiries (see {@code runFromMs}) during which this checkout ended, or
@@ -229,8 +229,8 @@ public final class DrawCheck {
 
   /**
    * The start of the latest <em>run of expiries</em>: a period in which waiting checkouts kept
-   * expiring without having had a turn. Each such expiry adds the time {@link #ENDING} before and
-   * after it to the run. The run ends at {@code runUntilMs}.
+   * expiring without having had a turn. Each such expiry adds the time {@link #EXPIRY_DELAY} before
+   * and after it to the run. The run ends at {@code runUntilMs}.
    */
   private long runFromMs = Long.MAX_VALUE;
 
@@ -256,13 +256,13 @@ public final class DrawCheck {
   public DrawCheck(String pool, Map<String, List<PoolUse>> uses) {
     this.pool = pool;
     uses.forEach((product, pools) -> {
-      if (names(pools, pool)) {
+      if (usesPool(pools, pool)) {
         products.put(product, pools);
       }
     });
   }
 
-  private static boolean names(List<PoolUse> uses, String pool) {
+  private static boolean usesPool(List<PoolUse> uses, String pool) {
     return uses.stream().anyMatch(use -> use.name().equals(pool));
   }
 
@@ -317,7 +317,7 @@ public final class DrawCheck {
       // Ignore exchanges. Their buyers already have seats, so they overtake nobody.
       case Checkout checkout when checkout.exchangeOf() == null -> accept(event, checkout);
       case Order order when order.checkout() == null && products.containsKey(order.name()) ->
-          addOutsider(
+          addUnqueuedBuyer(
               () -> "order " + order.number(), Map.of(order.name(), order.quantity()), event);
       default -> {}
     }
@@ -344,7 +344,7 @@ public final class DrawCheck {
         reserved.add(id);
         Entry entry = waiting.remove(id);
         if (entry == null) {
-          addOutsider(outsider, basket, event);
+          addUnqueuedBuyer(outsider, basket, event);
         } else {
           long timeMs = timeMs(event);
           countIfBeforeDraw();
@@ -355,7 +355,7 @@ public final class DrawCheck {
         // A checkout that is confirmed without a current reservation, as after a late payment,
         // takes its units at this time like a buyer who has not waited.
         if (!reserved.remove(id)) {
-          addOutsider(outsider, basket, event);
+          addUnqueuedBuyer(outsider, basket, event);
         }
       }
       case "checkout.released", "checkout.expired" -> {
@@ -365,11 +365,11 @@ public final class DrawCheck {
           entry.outcome = event.type().substring("checkout.".length());
           long timeMs = timeMs(event);
           if (entry.outcome.equals("expired")) {
-            entry.doubtfulFromMs = timeMs - ENDING.toMillis();
-            runFromMs = Math.min(runAround(timeMs), entry.doubtfulFromMs);
-            runUntilMs = timeMs + ENDING.toMillis();
+            entry.expiringFromMs = timeMs - EXPIRY_DELAY.toMillis();
+            runFromMs = Math.min(expiryRunStart(timeMs), entry.expiringFromMs);
+            runUntilMs = timeMs + EXPIRY_DELAY.toMillis();
           }
-          entry.inRunFromMs = runAround(timeMs);
+          entry.inRunFromMs = expiryRunStart(timeMs);
           steps.add(() -> leave(entry));
         }
       }
@@ -381,7 +381,7 @@ public final class DrawCheck {
    * Returns the start of the latest run of expiries if that run lasts at least until this time.
    * Otherwise returns {@code Long.MAX_VALUE}.
    */
-  private long runAround(long timeMs) {
+  private long expiryRunStart(long timeMs) {
     return timeMs <= runUntilMs ? runFromMs : Long.MAX_VALUE;
   }
 
@@ -390,10 +390,10 @@ public final class DrawCheck {
    * time. When a queue is switched off or a closed pool is opened again, the store expires the old
    * waiting checkouts over many rounds, and serves new buyers meanwhile.
    */
-  private boolean mayBeEnding(Entry entry, long timeMs) {
+  private boolean mayBeExpiring(Entry entry, long timeMs) {
     return timeMs
         >= (waiting.containsKey(entry.id)
-            ? Math.min(runAround(readAtMs), readAtMs - ENDING.toMillis())
+            ? Math.min(expiryRunStart(readAtMs), readAtMs - EXPIRY_DELAY.toMillis())
             : entry.inRunFromMs);
   }
 
@@ -409,7 +409,8 @@ public final class DrawCheck {
    * Records that a buyer has taken units without having been seen in the queue. Adds a step that
    * checks whether this buyer has wrongly overtaken a waiting checkout.
    */
-  private void addOutsider(Supplier<String> who, Map<String, Integer> basket, FeedEvent event) {
+  private void addUnqueuedBuyer(
+      Supplier<String> who, Map<String, Integer> basket, FeedEvent event) {
     countIfBeforeDraw();
     if (waiting.isEmpty()) {
       return;
@@ -474,7 +475,7 @@ public final class DrawCheck {
 
   private void requireNoEntryOf(Draw other) {
     heads.forEach((product, firsts) -> {
-      if (!firsts.isEmpty() && names(products.getOrDefault(product, List.of()), other.name())) {
+      if (!firsts.isEmpty() && usesPool(products.getOrDefault(product, List.of()), other.name())) {
         gap = "the checkouts for '" + product + "' waited in the queue of '" + other.name() + "'";
       }
     });
@@ -506,7 +507,7 @@ public final class DrawCheck {
     long openingMs = opening.toEpochMilli();
     return entry.enteredMs < openingMs
             && openingMs <= turnMs
-            && lastDrawMs < openingMs - CLOCKS_DIFFER.toMillis()
+            && lastDrawMs < openingMs - MAX_CLOCK_SKEW.toMillis()
         ? name(entry) + " entered before the opening at " + opening + ", which had no draw"
         : null;
   }
@@ -519,7 +520,7 @@ public final class DrawCheck {
   private @Nullable Entry overtake(long rank, Map<String, Integer> basket, long timeMs) {
     Collection<Entry> overtaken = notOvertaken.headMap(rank).values();
     for (Entry entry : overtaken) {
-      skipped += entry.fitsInto(basket) && timeMs < entry.doubtfulFromMs ? 0 : 1;
+      skipped += entry.fitsInto(basket) && timeMs < entry.expiringFromMs ? 0 : 1;
     }
     overtaken.clear();
     for (String product : basket.keySet()) {
@@ -530,10 +531,10 @@ public final class DrawCheck {
       for (Entry head = firsts.first();
           head != null && head.rank < rank;
           head = firsts.higher(head)) {
-        if (timeMs >= head.doubtfulFromMs) {
+        if (timeMs >= head.expiringFromMs) {
           leaveBasket(head);
         } else if (head.fitsInto(basket)) {
-          if (!mayBeEnding(head, timeMs)) {
+          if (!mayBeExpiring(head, timeMs)) {
             return head;
           }
           doubt = name(head) + " was passed over, but the store may have been ending it";
@@ -636,15 +637,17 @@ public final class DrawCheck {
   }
 
   /** Returns every checkout that has waited, in the order of the queue. */
-  public List<Place> places() {
-    List<Place> places = new ArrayList<>();
+  public List<Place> positions() {
+    List<Place> positions = new ArrayList<>();
     for (Entry entry : inOrder().toList()) {
-      places.add(new Place(places.size() + 1, entry.id, entry.draw, entry.outcome));
+      positions.add(new Place(positions.size() + 1, entry.id, entry.draw, entry.outcome));
     }
-    return places;
+    return positions;
   }
 
-  /** Returns the same list as {@link #places}, with hashes instead of the secret checkout ids. */
+  /**
+   * Returns the same list as {@link #positions}, with hashes instead of the secret checkout ids.
+   */
   public List<Lot> lots() {
     List<Lot> lots = new ArrayList<>();
     for (Entry entry : inOrder().toList()) {

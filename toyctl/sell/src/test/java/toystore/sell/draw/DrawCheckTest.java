@@ -86,7 +86,7 @@ class DrawCheckTest {
                 4,
                 1,
                 0));
-    assertThat(check.places())
+    assertThat(check.positions())
         .filteredOn(place -> place.draw() != null)
         .extracting(DrawCheck.Place::checkout)
         .isEqualTo(DRAWN);
@@ -257,7 +257,7 @@ class DrawCheckTest {
     IntStream.range(0, half).forEach(i -> event("waiting", "large" + i, "Adult", 2 + i % 5));
     IntStream.range(0, half).forEach(i -> adults("waiting", "small" + i));
     draw("Hall", half);
-    List<DrawCheck.Place> turns = new ArrayList<>(check.places().subList(half, 2 * half));
+    List<DrawCheck.Place> turns = new ArrayList<>(check.positions().subList(half, 2 * half));
     Collections.swap(turns, 70, 71);
     turns.forEach(place -> adults("reserved", place.checkout()));
     assertThat(check.report().violations()).isEqualTo(1);

@@ -21,7 +21,7 @@ public final class ColumnsOption {
    * Returns this option as the user would type it, with a leading space, so that it can be appended
    * to a suggested command. Returns an empty string if the option was not given.
    */
-  public String typed() {
+  public String asArguments() {
     return columns.isEmpty() ? "" : " --columns " + ShellWord.quoted(String.join(",", columns));
   }
 

@@ -144,7 +144,7 @@ public final class CommandOutput {
   /** Prints a line of text, unless the user requested a format for programs or quiet output. */
   public void say(String text) {
     if (isVerbose()) {
-      print(withCommands(text));
+      print(completeCommands(text));
     }
   }
 
@@ -169,7 +169,7 @@ public final class CommandOutput {
       if (options.output.isForPeople()) {
         say(text);
       } else {
-        message("progress", withCommands(text));
+        message("progress", completeCommands(text));
       }
     }
   }
@@ -180,7 +180,7 @@ public final class CommandOutput {
    * store's clients, because this method could alter such data too.
    */
   public void diagnosis(Object data, Supplier<String> text) {
-    data(data, () -> withCommands(text.get()));
+    data(data, () -> completeCommands(text.get()));
   }
 
   /** Prints the data that the user requested, even if the user requested quiet output. */
@@ -273,7 +273,7 @@ public final class CommandOutput {
           case YAML -> DataText.yaml(data);
           case CSV, SEMICOLON -> forTerminal(DataText.csv(data, first, csvForm()));
         });
-    return isRead();
+    return hasReader();
   }
 
   /**
@@ -290,16 +290,17 @@ public final class CommandOutput {
    * Returns false once a write to the output has failed, for example because the reader of a pipe
    * has ended.
    */
-  public boolean isRead() {
+  public boolean hasReader() {
     return !out.checkError();
   }
 
   /**
-   * Returns whether the output still has a reader. Unlike {@link #isRead}, this method also asks
+   * Returns whether the output still has a reader. Unlike {@link #hasReader}, this method also asks
    * the operating system, so it detects a closed pipe even while the command prints nothing.
    */
-  public boolean isAwaited() throws IOException {
-    return isRead() && !(out instanceof StandardStream.OfProcess && CLibrary.hasOutputLostReader());
+  public boolean pollForReader() throws IOException {
+    return hasReader()
+        && !(out instanceof StandardStream.ProcessWriter && CLibrary.hasOutputLostReader());
   }
 
   /** Whether the terminal, if there is one, shows escape codes instead of obeying them. */
@@ -331,7 +332,7 @@ public final class CommandOutput {
 
   /** Prints a warning to the standard error stream. */
   public void warn(String text) {
-    message("warning", withCommands(text));
+    message("warning", completeCommands(text));
   }
 
   /** Prints a warning, unless this command has already printed the same warning. */
@@ -350,7 +351,7 @@ public final class CommandOutput {
    * Adds the options that select the user's store, such as {@code --data}, to each {@code 'toyctl
    * COMMAND'} that a text suggests.
    */
-  private String withCommands(String text) {
+  private String completeCommands(String text) {
     return Hints.completeInText(text, options);
   }
 
@@ -373,7 +374,7 @@ public final class CommandOutput {
     progressLine.end();
     String remedy = e.remedy();
     String hint = remedy == null ? null : Hints.complete(remedy, options);
-    String why = withCommands(e.why());
+    String why = completeCommands(e.why());
     if (isJson()) {
       err.println(
           DataText.json(new ErrorMessage(new ErrorDetails(e.exitCode(), e.what(), why, hint))));

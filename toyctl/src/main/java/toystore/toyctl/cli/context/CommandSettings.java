@@ -39,7 +39,7 @@ public final class CommandSettings {
    * directory. It is generous, because the first encrypted connection of a process is slow on a
    * busy machine.
    */
-  private static final Duration OWNER_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration PORT_CHECK_TIMEOUT = Duration.ofSeconds(3);
 
   private final GlobalOptions options;
   private final CommandOutput output;
@@ -79,7 +79,8 @@ public final class CommandSettings {
       ClusterFile.check(options.data, config);
     }
     if (ownPorts) {
-      Optional<ToyctlException> other = new ForeignNodes(config, options.data).find(OWNER_TIMEOUT);
+      Optional<ToyctlException> other =
+          new ForeignNodes(config, options.data).find(PORT_CHECK_TIMEOUT);
       if (other.isPresent()) {
         throw other.get();
       }
@@ -151,7 +152,7 @@ public final class CommandSettings {
    * directory. Missing certificates have more often been moved than lost. Creating new certificates
    * would lock out every client that trusts the old ones.
    */
-  public void requireCertificatesInPlace(StoreConfig config) {
+  public void requireCertificatesPresent(StoreConfig config) {
     Path directory = config.security().certificateDirectory();
     if (!config.security().encrypted()
         || !Files.notExists(new CertificateFiles(directory).authority())) {
@@ -183,7 +184,7 @@ public final class CommandSettings {
   }
 
   private void useCertificate(StoreConfig config) {
-    requireCertificatesInPlace(config);
+    requireCertificatesPresent(config);
     ProcessCertificate certificate = OwnCertificate.use(config, CertificateFiles.OPERATOR);
     if (certificate != null && certificate.expiry().isBefore(Instant.now())) {
       output.warn(

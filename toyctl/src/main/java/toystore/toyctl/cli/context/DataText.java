@@ -55,7 +55,7 @@ public final class DataText {
   private static final class Quoting extends StringQuotingChecker {
     private static final long serialVersionUID = 1L;
 
-    private static final Pattern WORDS =
+    private static final Pattern PLAIN_WORDS =
         Pattern.compile(
             "(?!(?i:y|n|yes|no|on|off|true|false|null)$)[\\p{L}/][-\\p{L}\\w ./]*(?<! )");
 
@@ -66,7 +66,7 @@ public final class DataText {
 
     @Override
     public boolean needToQuoteValue(String value) {
-      return !WORDS.matcher(value).matches();
+      return !PLAIN_WORDS.matcher(value).matches();
     }
   }
 

@@ -36,7 +36,7 @@ public final class HostOption {
         throw new ToyctlException(
             ExitCode.USAGE,
             host == null ? "this host" : host,
-            NodeChanges.LEFT_BEHIND,
+            NodeChanges.LOST_HOST_ADVICE,
             "toyctl backup create --stopped");
       }
       List<String> hosts = config.nodes().stream().map(Node::host).distinct().toList();

@@ -28,7 +28,7 @@ public final class Interruption implements AutoCloseable {
    * once. To notice the signal, the command must call {@link #isRequested} or {@link #sleep}
    * regularly.
    */
-  public void awaitEndOfCommand() {
+  public void delayExitOnSignal() {
     onSignal(() -> {});
   }
 

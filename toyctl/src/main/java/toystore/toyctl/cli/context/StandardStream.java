@@ -25,15 +25,15 @@ public final class StandardStream extends OutputStream {
   }
 
   public PrintWriter writer() {
-    return new OfProcess(this);
+    return new ProcessWriter(this);
   }
 
   /**
    * A writer to a real standard stream of this process. The class exists to distinguish it from the
    * writers that a command gets when it runs inside another program.
    */
-  static final class OfProcess extends PrintWriter {
-    private OfProcess(StandardStream stream) {
+  static final class ProcessWriter extends PrintWriter {
+    private ProcessWriter(StandardStream stream) {
       super(stream, true, StandardCharsets.UTF_8);
     }
   }

@@ -25,7 +25,7 @@ public final class WatchOption {
       int exitCode = command.call();
       context.clients().disconnect();
       context.output().endProgress();
-      if (!context.output().isRead() || quit.pressedWithin(INTERVAL)) {
+      if (!context.output().hasReader() || quit.pressedWithin(INTERVAL)) {
         return exitCode;
       }
     }

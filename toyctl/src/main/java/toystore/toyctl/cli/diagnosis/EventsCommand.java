@@ -74,7 +74,7 @@ public final class EventsCommand extends ToyctlCommand {
         };
     selection.print(context, names, true, StoreEvent.class, selector, event -> text(event, names));
     if (leftOut > 0 && !selection.follows()) {
-      tellOfLeftOut(
+      warnOfLeftOut(
           leftOut
               + (leftOut == 1 ? " repeated warning is" : " repeated warnings are")
               + " not shown");
@@ -82,7 +82,7 @@ public final class EventsCommand extends ToyctlCommand {
     return ExitCode.OK;
   }
 
-  private void tellOfLeftOut(String text) {
+  private void warnOfLeftOut(String text) {
     output.warn(text);
     output.hint("toyctl logs " + String.join(" ", repeating) + " --grep WARNING");
   }
@@ -109,7 +109,7 @@ public final class EventsCommand extends ToyctlCommand {
     }
     leftOut++;
     if (repeating.add(line.node()) && selection.follows()) {
-      tellOfLeftOut("repeated warnings of " + line.node() + " are not shown");
+      warnOfLeftOut("repeated warnings of " + line.node() + " are not shown");
     }
     return null;
   }

@@ -35,7 +35,7 @@ final class LogSelection {
   @Option(
       names = "--since",
       paramLabel = "DURATION|TIME",
-      converter = BeginForm.class,
+      converter = SinceSyntaxCheck.class,
       description =
           "Print only what happened within this time before now, such as 10m or 7d, or since a time"
               + " that this command has printed. A time without an offset is in the store's zone.")
@@ -45,7 +45,7 @@ final class LogSelection {
    * Checks the syntax of {@code --since} while the arguments are parsed. The value stays a string,
    * because converting it needs the store's time zone, and the settings have not been read yet.
    */
-  static final class BeginForm implements ITypeConverter<String> {
+  static final class SinceSyntaxCheck implements ITypeConverter<String> {
     @Override
     public String convert(String text) {
       var _ = begin(text, () -> ZoneOffset.UTC);
@@ -114,21 +114,21 @@ final class LogSelection {
     Instant begin = since == null ? Instant.MIN : begin(since, zone);
     MergedLog log = new MergedLog(context.dataDirectory(), nodes, follow, begin);
     boolean first = true;
-    boolean isRead = true;
-    while (isRead) {
+    boolean hasReader = true;
+    while (hasReader) {
       LogLine line = log.next();
       T selected =
           line == null
               ? selector.afterLogs()
               : line.time().isBefore(begin) ? null : selector.select(line);
       if (selected != null) {
-        isRead = context.output().elements(List.of(selected), first, () -> text.apply(selected));
+        hasReader = context.output().elements(List.of(selected), first, () -> text.apply(selected));
         first = false;
       } else if (line == null && follow) {
         context.output().endProgress();
         Thread.sleep(POLL);
         log.include(all ? new RunFiles(context.dataDirectory()).nodes() : List.of());
-        isRead = context.output().isAwaited();
+        hasReader = context.output().pollForReader();
       } else if (line == null) {
         if (first) {
           context.output().noElements(type, false);

@@ -72,7 +72,7 @@ public final class TopCommand extends ToyctlCommand {
       List<Load> loads = measure(report, before);
       output.beginScreen();
       output.data(loads, () -> text(report, loads));
-    } while (output.isTerminal() && output.isRead());
+    } while (output.isTerminal() && output.hasReader());
     return ExitCode.OK;
   }
 

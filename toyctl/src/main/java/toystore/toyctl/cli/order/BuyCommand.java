@@ -90,9 +90,9 @@ public final class BuyCommand extends ToyctlCommand {
   private Purchase buy(StoreConfig config, String idempotencyKey) throws InterruptedException {
     StoreCalls store = context.clients().store(config);
     Deadline deadline = Deadline.in(context.timeout());
-    String wish = " " + ShellWord.operand(name) + " " + quantity;
+    String operands = " " + ShellWord.operand(name) + " " + quantity;
     String option = " --key " + ShellWord.quoted(idempotencyKey);
-    String withKey = "toyctl buy" + (name.startsWith("-") ? option + wish : wish + option);
+    String withKey = "toyctl buy" + (name.startsWith("-") ? option + operands : operands + option);
     String repeat = withKey + "   # the same key never buys twice";
     try {
       PurchaseOutcome outcome =
@@ -108,12 +108,12 @@ public final class BuyCommand extends ToyctlCommand {
       return switch (outcome) {
         case PurchaseOutcome.Placed placed -> placed.purchase();
         case PurchaseOutcome.Failed(StoreResult.Refused<?> refused) ->
-            throw refusal(store, refused, wish, deadline);
+            throw refusal(store, refused, operands, deadline);
         case PurchaseOutcome.Failed(var failure) ->
             throw store.errors().failure(Topic.PURCHASE, "buy", failure);
         case PurchaseOutcome.Undecided(var last) ->
-            throw StoreErrors.isStop(last)
-                ? StoreErrors.stopped()
+            throw StoreErrors.isSalesStop(last)
+                ? StoreErrors.salesStopped()
                 : store.errors().undecided("buy", "purchase", last, deadline, repeat);
       };
     } catch (InterruptedException e) {
@@ -123,18 +123,18 @@ public final class BuyCommand extends ToyctlCommand {
   }
 
   private ToyctlException refusal(
-      StoreCalls store, StoreResult.Refused<?> refused, String wish, Deadline deadline)
+      StoreCalls store, StoreResult.Refused<?> refused, String operands, Deadline deadline)
       throws InterruptedException {
     return switch (refused.status()) {
       case 404 ->
           Lookups.unknownProduct(store, name, "toyctl buy ", " " + quantity, refused, deadline);
       case 409 -> {
-        String text = refused.message() + store.addition(refused.refusal(), deadline.left());
+        String text = refused.message() + store.refusalSuffix(refused.refusal(), deadline.left());
         yield new ToyctlException(ExitCode.FAILED, "buy", text, Topic.PURCHASE.remedy(409));
       }
       // The key was already used for a different purchase, so suggest the command without it.
       case 422 ->
-          new ToyctlException(ExitCode.FAILED, "buy", refused.message(), "toyctl buy" + wish);
+          new ToyctlException(ExitCode.FAILED, "buy", refused.message(), "toyctl buy" + operands);
       default -> {
         // The store might have committed the purchase before a server error occurred.
         int exitCode = refused.status() >= 500 ? ExitCode.STATE_UNKNOWN : ExitCode.FAILED;

@@ -48,7 +48,7 @@ public final class OrderCommand {
    *
    * @param command the command that continues the list, without {@code --after} and {@code --limit}
    */
-  static void tellOfMore(CommandContext context, String command, long last, int limit) {
+  static void warnOfMoreOrders(CommandContext context, String command, long last, int limit) {
     context.output().warn("the list stops after " + limit + " orders, and more orders follow");
     context.output().hint(command + " --after " + last + " --limit " + limit);
   }
@@ -121,7 +121,7 @@ public final class OrderCommand {
       // The cancelled units are null while the order replicas have no leader. Skip the request for
       // the refunds then, because it would only wait for a leader.
       BigDecimal refunded =
-          order.cancelled() == null ? null : store.ifKnown(context.timeout(), this::refunded);
+          order.cancelled() == null ? null : store.readOrNull(context.timeout(), this::refunded);
       output.data(
           new Row(number, order.name(), order.quantity(), order.cancelled(), refunded),
           () -> table(order, refunded).render());
@@ -200,7 +200,7 @@ public final class OrderCommand {
                   "toyctl status"));
       StoreCalls store = context.clients().store(config);
       OrderOrigin whole =
-          requireNonNullElse(store.ifKnown(context.timeout(), found::withSale), found);
+          requireNonNullElse(store.readOrNull(context.timeout(), found::withSale), found);
       output.data(whole, () -> whole.text(context.clients().shownZone()));
       return ExitCode.OK;
     }
@@ -273,7 +273,7 @@ public final class OrderCommand {
       List<ListedOrder> listed = orders.subList(0, Math.min(limit, orders.size()));
       output.rows(ListedOrder.class, listed, () -> table(listed).render());
       if (listed.size() < orders.size()) {
-        tellOfMore(context, "toyctl order list", listed.getLast().number(), limit);
+        warnOfMoreOrders(context, "toyctl order list", listed.getLast().number(), limit);
       }
       return ExitCode.OK;
     }

@@ -61,7 +61,7 @@ record ReplicaListing(CommandContext context, long after, int limit) {
         .output()
         .rows(ShortOrder.class, orders, () -> table.render() + "\n\n" + found.summary());
     if (!orders.isEmpty()) {
-      tellOfMore(node.name(), orders.getLast().number(), found.orders().count());
+      warnOfMoreOrders(node.name(), orders.getLast().number(), found.orders().count());
     }
     return ExitCode.OK;
   }
@@ -86,7 +86,7 @@ record ReplicaListing(CommandContext context, long after, int limit) {
       context.output().rows(SideBySide.Cell.class, table.cells(), table::text);
     }
     if (!table.numbers().isEmpty()) {
-      tellOfMore(ALL, table.numbers().getLast(), table.count());
+      warnOfMoreOrders(ALL, table.numbers().getLast(), table.count());
     }
     failures.stream().map(e -> e.what() + ": " + e.why()).sorted().forEach(context.output()::warn);
     if (table.hasDifference()) {
@@ -97,9 +97,9 @@ record ReplicaListing(CommandContext context, long after, int limit) {
     return failures.isEmpty() ? ExitCode.OK : ExitCode.STATE_UNKNOWN;
   }
 
-  private void tellOfMore(String replica, long last, long count) {
+  private void warnOfMoreOrders(String replica, long last, long count) {
     if (last < count - 1) {
-      OrderCommand.tellOfMore(context, "toyctl order list --replica " + replica, last, limit);
+      OrderCommand.warnOfMoreOrders(context, "toyctl order list --replica " + replica, last, limit);
     }
   }
 }

@@ -35,7 +35,7 @@ final class FirstProducts {
   @Nullable Path prepare(CommandContext context, Cluster cluster) throws IOException {
     Path file = catalog.file(context.dataDirectory());
     if (file == null || catalog.isEmpty()) {
-      if (!columns.typed().isEmpty()) {
+      if (!columns.asArguments().isEmpty()) {
         throw new ToyctlException(
             ExitCode.USAGE, "--columns", "needs --catalog", "toyctl up --help");
       }

@@ -55,7 +55,7 @@ public final class RunCommand extends ToyctlCommand {
           context.invocation().corrected(name, config.nodes(Role.CATALOG).getFirst().name()));
     }
     Cluster cluster = context.clients().cluster(config);
-    context.interruption().awaitEndOfCommand();
+    context.interruption().delayExitOnSignal();
     AttachedNode running =
         cluster.attach(node, products.prepare(context, cluster), Deadline.in(context.timeout()));
     output.endProgress();

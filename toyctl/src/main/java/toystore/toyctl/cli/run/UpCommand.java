@@ -115,8 +115,8 @@ public final class UpCommand extends ToyctlCommand {
       for (AddOn addOn : addOns) {
         addOn.afterUp(context);
       }
-      if (stopsSales(config)) {
-        throw StoreErrors.stopped();
+      if (areSalesStopped(config)) {
+        throw StoreErrors.salesStopped();
       }
       report(config, local, started, ready, took, supervisor, observers);
     } catch (InterruptedException e) {
@@ -131,7 +131,7 @@ public final class UpCommand extends ToyctlCommand {
    * Returns whether the store has stopped its sales because it was rolled back. Asks all order
    * replicas, because a follower may not have learned of a recent stop yet.
    */
-  private boolean stopsSales(StoreConfig config) throws InterruptedException {
+  private boolean areSalesStopped(StoreConfig config) throws InterruptedException {
     List<Node> replicas = config.nodes(Role.ORDER);
     return context
         .clients()

@@ -32,7 +32,8 @@ final class UsageError {
    * The usual names for a subcommand that shows one item. If the user types one of these names and
    * it does not exist, the error suggests the one that does.
    */
-  private static final Set<String> SHOWING = Set.of("get", "show", "view", "info", "describe");
+  private static final Set<String> SHOW_SYNONYMS =
+      Set.of("get", "show", "view", "info", "describe");
 
   private UsageError() {}
 
@@ -91,8 +92,8 @@ final class UsageError {
    */
   private static List<String> meant(String word, CommandLine command) {
     List<String> names = Subcommands.visible(command);
-    List<String> get = names.stream().filter(SHOWING::contains).limit(1).toList();
-    if (SHOWING.contains(word) && !get.isEmpty()) {
+    List<String> get = names.stream().filter(SHOW_SYNONYMS::contains).limit(1).toList();
+    if (SHOW_SYNONYMS.contains(word) && !get.isEmpty()) {
       return get;
     }
     List<List<String>> paths = paths(word.equals("refund") ? "cancel" : word, command).toList();

@@ -87,7 +87,7 @@ public final class DataWipe {
     Files.deleteIfExists(runs.firstProductsPath());
     for (String program : MonitoringData.PROGRAMS) {
       new RotatedLog(NodeLog.path(data, program)).delete();
-      runs.deleteHelper(program);
+      runs.deleteMonitoringProgram(program);
     }
     Path monitoring = MonitoringData.directory(data);
     deleteEntries(monitoring, MADE_BY_MONITORING);

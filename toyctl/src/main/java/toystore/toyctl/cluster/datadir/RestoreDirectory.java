@@ -40,17 +40,17 @@ public final class RestoreDirectory {
   }
 
   /** Returns the temporary directory in which this process builds the files for the destination. */
-  public static Path of(Path target) {
-    return parent(target).resolve(prefix(target) + ProcessHandle.current().pid());
+  public static Path of(Path destination) {
+    return parent(destination).resolve(prefix(destination) + ProcessHandle.current().pid());
   }
 
   /**
    * Deletes the temporary directories of processes that were killed while they restored this
    * destination.
    */
-  public static void deleteAbandoned(Path target) throws IOException {
-    for (Path directory : all(target)) {
-      long pid = Long.parseLong(name(directory).substring(prefix(target).length()));
+  public static void deleteAbandoned(Path destination) throws IOException {
+    for (Path directory : all(destination)) {
+      long pid = Long.parseLong(name(directory).substring(prefix(destination).length()));
       // A directory with the pid of this process is abandoned too. It comes from an earlier run in
       // a container, where every run of toyctl has the same pid.
       if (pid == ProcessHandle.current().pid() || ProcessHandle.of(pid).isEmpty()) {
@@ -78,13 +78,15 @@ public final class RestoreDirectory {
     }
   }
 
-  private static List<Path> all(Path target) throws IOException {
-    return entries(parent(target)).stream().filter(entry -> isFor(target, entry)).toList();
+  private static List<Path> all(Path destination) throws IOException {
+    return entries(parent(destination)).stream()
+        .filter(entry -> isFor(destination, entry))
+        .toList();
   }
 
-  private static boolean isFor(Path target, Path entry) {
-    return name(entry).startsWith(prefix(target))
-        && name(entry).substring(prefix(target).length()).matches("[0-9]{1,18}");
+  private static boolean isFor(Path destination, Path entry) {
+    return name(entry).startsWith(prefix(destination))
+        && name(entry).substring(prefix(destination).length()).matches("[0-9]{1,18}");
   }
 
   /**
@@ -154,15 +156,15 @@ public final class RestoreDirectory {
     }
   }
 
-  private static Path parent(Path target) {
-    return Objects.requireNonNull(target.toAbsolutePath().getParent());
+  private static Path parent(Path destination) {
+    return Objects.requireNonNull(destination.toAbsolutePath().getParent());
   }
 
   private static String name(Path path) {
     return String.valueOf(path.getFileName());
   }
 
-  private static String prefix(Path target) {
-    return name(target) + INFIX;
+  private static String prefix(Path destination) {
+    return name(destination) + INFIX;
   }
 }

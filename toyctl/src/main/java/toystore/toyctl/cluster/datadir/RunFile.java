@@ -99,12 +99,13 @@ public record RunFile(
       // set, and this is still the same process. Or the machine has rebooted, and another program
       // got the same pid at the same tick after the boot. The command line distinguishes the two
       // cases.
-      return stat.get().startTicks() == startTicks && (startedAtSameTime(process) || namesNode());
+      return stat.get().startTicks() == startTicks
+          && (startedAtSameTime(process) || commandLineContainsName());
     }
     return startedAtSameTime(process);
   }
 
-  private boolean namesNode() {
+  private boolean commandLineContainsName() {
     String name = node.equals(RunFiles.SUPERVISOR) ? "supervise" : node;
     return ServedDirectory.arguments(pid).stream().anyMatch(word -> word.contains(name));
   }

@@ -120,7 +120,7 @@ public final class RunFiles {
    * Returns the path of the run file of a monitoring program (Prometheus or Grafana). The file has
    * no suffix, so {@link #nodes} does not list it.
    */
-  private Path helperPath(String program) {
+  private Path monitoringProgramPath(String program) {
     return directory.resolve(program);
   }
 
@@ -128,17 +128,17 @@ public final class RunFiles {
    * Returns the run file of a monitoring program (Prometheus or Grafana), or empty if the program
    * was never started or a user has stopped it.
    */
-  public Optional<RunFile> helper(String program) {
-    return readFile(helperPath(program));
+  public Optional<RunFile> monitoringProgram(String program) {
+    return readFile(monitoringProgramPath(program));
   }
 
-  public void writeHelper(RunFile run) throws IOException {
+  public void writeMonitoringProgram(RunFile run) throws IOException {
     Files.createDirectories(directory);
-    DurableFiles.replaceShared(helperPath(run.node()), Json.toJson(run));
+    DurableFiles.replaceShared(monitoringProgramPath(run.node()), Json.toJson(run));
   }
 
-  public void deleteHelper(String program) throws IOException {
-    Files.deleteIfExists(helperPath(program));
+  public void deleteMonitoringProgram(String program) throws IOException {
+    Files.deleteIfExists(monitoringProgramPath(program));
   }
 
   Path firstProductsPath() {

@@ -27,13 +27,13 @@ public final class HostChecks {
    * The first JDK version without the two bugs that can lose a virtual thread. JDK-8369227 is fixed
    * in 25.0.3, and JDK-8373120 in 25.0.4.
    */
-  private static final Runtime.Version KEEPS_THREADS = Runtime.Version.parse("25.0.4");
+  private static final Runtime.Version FIRST_FIXED_JDK = Runtime.Version.parse("25.0.4");
 
   /**
    * The free disk space below which the check warns. With less space, a busy store can fill the
    * disk within hours.
    */
-  private static final long FREE_BYTES = 2L << 30;
+  private static final long MIN_FREE_BYTES = 2L << 30;
 
   private static final int SYNCS = 20;
 
@@ -79,10 +79,10 @@ public final class HostChecks {
     String warning = "";
     if (version.feature() != JAVA) {
       warning = "; the store is tested with version " + JAVA;
-    } else if (version.compareTo(KEEPS_THREADS) < 0) {
+    } else if (version.compareTo(FIRST_FIXED_JDK) < 0) {
       warning =
           "; this JDK can lose a virtual thread, so that a request or a node hangs; install %s or later"
-              .formatted(KEEPS_THREADS);
+              .formatted(FIRST_FIXED_JDK);
     }
     return new Finding(
         "JDK",
@@ -110,7 +110,7 @@ public final class HostChecks {
   }
 
   /** Returns the data directory if it exists, and otherwise its closest ancestor that exists. */
-  private Path existing() {
+  private Path nearestExistingDirectory() {
     Path directory = data;
     while (!Files.isDirectory(directory) && directory.getParent() != null) {
       directory = directory.getParent();
@@ -120,14 +120,16 @@ public final class HostChecks {
 
   private Finding diskSpace() {
     try {
-      long free = Files.getFileStore(existing()).getUsableSpace();
+      long free = Files.getFileStore(nearestExistingDirectory()).getUsableSpace();
       return new Finding(
           "disk space",
-          free < FREE_BYTES ? Result.WARNING : Result.OK,
+          free < MIN_FREE_BYTES ? Result.WARNING : Result.OK,
           (free >> 20)
               + " MB free for "
               + data
-              + (free < FREE_BYTES ? "; keep at least " + (FREE_BYTES >> 20) + " MB free" : ""));
+              + (free < MIN_FREE_BYTES
+                  ? "; keep at least " + (MIN_FREE_BYTES >> 20) + " MB free"
+                  : ""));
     } catch (IOException e) {
       return new Finding("disk space", Result.PROBLEM, FailureText.reasonWithPath(e));
     }
@@ -137,7 +139,7 @@ public final class HostChecks {
   private Finding syncLatency() {
     double[] ms = new double[SYNCS];
     try {
-      Path file = Files.createTempFile(existing(), "toyctl-doctor", ".tmp");
+      Path file = Files.createTempFile(nearestExistingDirectory(), "toyctl-doctor", ".tmp");
       try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
         for (int i = 0; i < SYNCS; i++) {
           long begin = System.nanoTime();

@@ -13,7 +13,7 @@ final class MemoryCheck {
    * The estimated memory that one JVM needs outside its heap, for classes, compiled code, stacks
    * and buffers.
    */
-  private static final long BESIDE_HEAP_MB = 100;
+  private static final long NON_HEAP_MB = 100;
 
   private MemoryCheck() {}
 
@@ -28,7 +28,7 @@ final class MemoryCheck {
   static Finding of(JvmProfile profile, List<Node> nodes, boolean oneProcess, long availableBytes) {
     long heaps = nodes.stream().mapToLong(node -> profile.maxHeapBytes(node.role()) >> 20).sum();
     long processes = oneProcess ? nodes.stream().map(Node::host).distinct().count() : nodes.size();
-    long needed = heaps + processes * BESIDE_HEAP_MB;
+    long needed = heaps + processes * NON_HEAP_MB;
     long available = availableBytes >> 20;
     String facts =
         "this host or its container has "

@@ -30,13 +30,13 @@ public final class ProxyChecks {
     String user = security.proxyUser();
     SocketDirectory directory = security.socketDirectory();
     directory.flaw().ifPresent(obstacles::add);
-    if (!ClosedPaths.isUser(user)) {
+    if (!InaccessiblePaths.isUser(user)) {
       obstacles.add(
           "security.proxy-user: this host has no user '%s', so no proxy can connect here"
               .formatted(user));
     }
-    ClosedPaths closed = new ClosedPaths(user);
-    closed.read(directory.path());
+    InaccessiblePaths closed = new InaccessiblePaths(user);
+    closed.checkReadable(directory.path());
     if (!closed.list().isEmpty()) {
       obstacles.add(
           "the permissions of %s keep the user %s from the socket; allow it with chmod o+rX"

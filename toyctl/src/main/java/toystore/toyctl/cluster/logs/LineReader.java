@@ -31,7 +31,7 @@ final class LineReader {
    * The last bytes that were read before {@link #offset}. If the log file later has different bytes
    * at that position, somebody has replaced the file.
    */
-  private byte[] seen = {};
+  private byte[] lastBytesRead = {};
 
   /**
    * Creates a reader for the log file of a node.
@@ -93,7 +93,7 @@ final class LineReader {
       offset = begin.equals(Instant.MIN) ? 0 : offsetOf(begin);
     }
     for (int size = CHUNK; lines.isEmpty(); size *= 2) {
-      RotatedLog.Section section = readOn(size);
+      RotatedLog.Section section = readNext(size);
       byte[] bytes = section.bytes();
       int end = bytes.length;
       while (end > 0 && bytes[end - 1] != '\n') {
@@ -104,7 +104,7 @@ final class LineReader {
       }
       if (end > 0) {
         offset = section.start() + end;
-        seen = Arrays.copyOfRange(bytes, Math.max(0, end - COMPARED), end);
+        lastBytesRead = Arrays.copyOfRange(bytes, Math.max(0, end - COMPARED), end);
         new String(bytes, 0, end, StandardCharsets.UTF_8).lines().forEach(this::add);
       } else if (bytes.length < size) {
         return null;
@@ -117,13 +117,13 @@ final class LineReader {
    * Reads up to {@code size} bytes from the current offset. If the log file was emptied, moved or
    * deleted since the last read, reads from the start of the new file instead.
    */
-  private RotatedLog.Section readOn(int size) throws IOException {
+  private RotatedLog.Section readNext(int size) throws IOException {
     try {
-      long from = offset - seen.length;
-      RotatedLog.Section before = log.read(from, seen.length);
-      if (before.start() == from && !Arrays.equals(before.bytes(), seen)) {
+      long from = offset - lastBytesRead.length;
+      RotatedLog.Section before = log.read(from, lastBytesRead.length);
+      if (before.start() == from && !Arrays.equals(before.bytes(), lastBytesRead)) {
         offset = log.newestStart();
-        seen = new byte[0];
+        lastBytesRead = new byte[0];
       }
       return log.read(offset, size);
     } catch (EOFException | NoSuchFileException _) {

@@ -49,7 +49,7 @@ public record Histories(StoreConfig config, Map<Node, MemberGroup> groups) {
         && majority(Role.ORDER).isEmpty()
         && answers(Role.ORDER)
             .map(MemberGroup::founding)
-            .anyMatch(one -> !one.agreed() && !one.leadsTo(of(catalog).founding()))) {
+            .anyMatch(one -> !one.agreed() && !one.isPrefixOf(of(catalog).founding()))) {
       return List.of(
           "the restored order replicas wait for the only catalog, which was not restored from the"
               + " same moment. Stop the nodes on "
@@ -63,7 +63,8 @@ public record Histories(StoreConfig config, Map<Node, MemberGroup> groups) {
         .forEach(host -> outsidersOn(host).ifPresent(warnings::add));
     ROLES.stream()
         .filter(role -> majority(role).isEmpty())
-        .filter(role -> !answers(role).allMatch(one -> answers(role).allMatch(one::fits)))
+        .filter(
+            role -> !answers(role).allMatch(one -> answers(role).allMatch(one::isCompatibleWith)))
         .findFirst()
         .ifPresent(role -> warnings.add(withoutMajority(role)));
     return Collections.unmodifiableList(warnings);
@@ -133,7 +134,7 @@ public record Histories(StoreConfig config, Map<Node, MemberGroup> groups) {
 
   public boolean isOutsider(Node node) {
     return groups.containsKey(node)
-        && majority(node.role()).filter(store -> !store.fits(of(node))).isPresent();
+        && majority(node.role()).filter(store -> !store.isCompatibleWith(of(node))).isPresent();
   }
 
   /**
@@ -143,7 +144,8 @@ public record Histories(StoreConfig config, Map<Node, MemberGroup> groups) {
   private Optional<MemberGroup> majority(Role role) {
     List<MemberGroup> begun = answers(role).filter(one -> one.founding().agreed()).toList();
     return begun.stream()
-        .filter(one -> 2 * begun.stream().filter(one::fits).count() > config.nodes(role).size())
+        .filter(one ->
+            2 * begun.stream().filter(one::isCompatibleWith).count() > config.nodes(role).size())
         .findFirst();
   }
 

@@ -62,8 +62,9 @@ public final class AttachedNode {
     }
     // Ctrl-C also reaches the node, so it may have stopped already.
     if (runs.read(name).filter(run -> run.pid() == process.pid()).isPresent()) {
-      List<String> late = stopper.stop(List.of(name), false, Deadline.in(STOP_TIME)).stillRunning();
-      stopper.stop(late, true, Deadline.in(STOP_TIME)).requireGone(true);
+      List<String> notStopped =
+          stopper.stop(List.of(name), false, Deadline.in(STOP_TIME)).stillRunning();
+      stopper.stop(notStopped, true, Deadline.in(STOP_TIME)).requireGone(true);
     }
     // If the run file is gone, the code above has sent no signal, so send SIGTERM here. Use the
     // ProcessHandle, because Process.destroy would also close the node's standard input.

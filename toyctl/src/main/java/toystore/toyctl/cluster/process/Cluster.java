@@ -212,7 +212,8 @@ public final class Cluster {
       if (restarted
           && (!runsNow || client.probe(node, PROBE_TIMEOUT) instanceof ProbeResult.Refused)) {
         stopped.add(node.name());
-      } else if (runsNow && HealPrecondition.isLeftOut(config, node, client, deadline)) {
+      } else if (runsNow
+          && HealPrecondition.isOnlyReplicaNotServing(config, node, client, deadline)) {
         stopped.addAll(sharing.inProcessOf(node.name()));
       } else if (runsNow) {
         throw running(node);
@@ -393,7 +394,7 @@ public final class Cluster {
    */
   public StopResult stop(List<String> nodes, boolean kill, Deadline deadline)
       throws IOException, InterruptedException {
-    sharing.requireWhole(nodes, kill ? "stop --kill" : "stop");
+    sharing.requireWholeProcesses(nodes, kill ? "stop --kill" : "stop");
     return stopper.stop(nodes, kill, deadline);
   }
 
@@ -401,7 +402,7 @@ public final class Cluster {
    * Throws an exception if this node shares its process with other nodes, and so cannot stop alone.
    */
   public void requireOwnProcess(Node node) {
-    sharing.requireWhole(List.of(node.name()), "stop");
+    sharing.requireWholeProcesses(List.of(node.name()), "stop");
   }
 
   /**
@@ -411,7 +412,7 @@ public final class Cluster {
    *
    * @throws ToyctlException if restarting these nodes would stop other nodes too
    */
-  public List<List<Node>> restartUnits(List<Node> nodes) {
+  public List<List<Node>> restartSets(List<Node> nodes) {
     return sharing.forRestart(nodes);
   }
 
@@ -430,11 +431,11 @@ public final class Cluster {
     if (names.size() > 1) {
       progress.accept("restarting " + String.join(", ", names) + " together (jvm.one-process)");
     }
-    List<String> late = stop(names, false, Deadline.in(stopTime)).stillRunning();
+    List<String> notStopped = stop(names, false, Deadline.in(stopTime)).stillRunning();
     Deadline deadline = Deadline.in(startTime);
-    if (!late.isEmpty()) {
-      late.forEach(name -> progress.accept(name + " did not stop in time and is killed"));
-      stop(late, true, deadline).requireGone(true);
+    if (!notStopped.isEmpty()) {
+      notStopped.forEach(name -> progress.accept(name + " did not stop in time and is killed"));
+      stop(notStopped, true, deadline).requireGone(true);
     }
     return start(nodes, deadline);
   }

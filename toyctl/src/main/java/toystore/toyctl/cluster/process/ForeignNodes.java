@@ -35,7 +35,7 @@ public final class ForeignNodes {
   }
 
   /** Whether the process that answered for a node serves another directory. */
-  public boolean answered(Node node, NodeStatus status) {
+  public boolean isForeignAnswer(Node node, NodeStatus status) {
     return mayBeForeign(node) && ServedDirectory.otherThan(data, status.pid()).isPresent();
   }
 

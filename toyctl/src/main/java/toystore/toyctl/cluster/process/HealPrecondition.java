@@ -61,7 +61,7 @@ final class HealPrecondition {
         });
     List<Node> stopped =
         missing.stream()
-            .filter(other -> WaitMonitor.isBeside(other, node))
+            .filter(other -> WaitMonitor.isOnSameLocalHost(other, node))
             .filter(other -> runs.process(other.name()).isEmpty())
             .toList();
     List<String> names = stopped.stream().map(Node::name).toList();
@@ -86,7 +86,8 @@ final class HealPrecondition {
    * are ready. A replica serves no clients if it is not ready, or if its data differ from those of
    * the majority. Always returns false for a group of fewer than three replicas.
    */
-  static boolean isLeftOut(StoreConfig config, Node node, NodeClient client, Deadline deadline)
+  static boolean isOnlyReplicaNotServing(
+      StoreConfig config, Node node, NodeClient client, Deadline deadline)
       throws InterruptedException {
     List<Node> group = config.nodes(node.role());
     boolean differs =

@@ -40,7 +40,7 @@ final class ProcessSharing {
    *     list
    */
   List<List<Node>> forRestart(List<Node> nodes) {
-    requireWhole(nodes.stream().map(Node::name).toList(), "restart");
+    requireWholeProcesses(nodes.stream().map(Node::name).toList(), "restart");
     return divide(nodes, config.jvm().oneProcess() ? Node::host : node -> inProcessOf(node.name()));
   }
 
@@ -87,7 +87,7 @@ final class ProcessSharing {
    *
    * @param command the toyctl command for the error message, such as "stop"
    */
-  void requireWhole(List<String> names, String command) {
+  void requireWholeProcesses(List<String> names, String command) {
     for (String name : names) {
       List<String> others =
           inProcessOf(name).stream().filter(other -> !names.contains(other)).toList();

@@ -92,31 +92,32 @@ final class ReadinessWait {
       throw new NotReadyException("not ready", otherHistory.get(), "toyctl status");
     }
     Map<Node, NodeStatus> ready = new LinkedHashMap<>();
-    List<String> late = new ArrayList<>();
+    List<String> notReady = new ArrayList<>();
     boolean othersMissing = false;
     for (Map.Entry<Node, ProbeResult> entry : last.entrySet()) {
       Node node = entry.getKey();
       ProbeResult probe = entry.getValue();
       if (probe instanceof ProbeResult.Refused && runs.isJoining(node.name())) {
-        late.add(node.name() + " " + monitor.reason(node, null).text());
+        notReady.add(node.name() + " " + monitor.reason(node, null).text());
       } else if (!(probe instanceof ProbeResult.Answered answer)) {
-        late.add(node.name() + " (" + runs.suspension(node.name()).orElse(describe(probe)) + ")");
+        notReady.add(
+            node.name() + " (" + runs.suspension(node.name()).orElse(describe(probe)) + ")");
       } else if (isReady(probe, processes.get(node)) || monitor.givenUp().containsKey(node)) {
         ready.put(node, answer.status());
       } else {
         WaitReason reason = monitor.reason(node, answer.status());
-        late.add(node.name() + " " + reason.text());
+        notReady.add(node.name() + " " + reason.text());
         othersMissing |=
-            reason.missing().stream().anyMatch(other -> WaitMonitor.isBeside(other, node));
+            reason.missing().stream().anyMatch(other -> WaitMonitor.isOnSameLocalHost(other, node));
       }
     }
-    if (!late.isEmpty()) {
+    if (!notReady.isEmpty()) {
       // Look for conflicting histories once more. The monitor finds only replicas that differ from
       // a majority, so it misses a conflict in which no history has a majority.
       List<String> histories = Histories.read(config, config.nodes(), PROBE_TIMEOUT).warnings();
       throw new NotReadyException(
           "not ready after " + deadline.inWords(),
-          histories.isEmpty() ? String.join(", ", late) : String.join(". ", histories),
+          histories.isEmpty() ? String.join(", ", notReady) : String.join(". ", histories),
           othersMissing ? "toyctl up" : "toyctl status");
     }
     return new Result(ready, monitor.givenUp());
@@ -146,7 +147,7 @@ final class ReadinessWait {
         monitor.checkJoining(node);
       } else if (last instanceof ProbeResult.Answered answer
           && isOwn(answer, process)
-          && monitor.givesUp(node, answer.status())) {
+          && monitor.shouldStopWaiting(node, answer.status())) {
         return last;
       }
       deadline.pause(POLL);

@@ -37,9 +37,9 @@ public final class Supervisor {
    * The time between two reads of the run files while all nodes run. Between these reads, the
    * supervisor only polls whether the processes are alive.
    */
-  private static final Duration REST = Duration.ofSeconds(1);
+  private static final Duration IDLE_CHECK_INTERVAL = Duration.ofSeconds(1);
 
-  private static final Duration RESTING_POLL = Duration.ofMillis(200);
+  private static final Duration IDLE_POLL = Duration.ofMillis(200);
 
   /** How long a restart may wait for the lock of the data directory. */
   private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(10);
@@ -50,12 +50,12 @@ public final class Supervisor {
   private final @Nullable Path catalog;
   private final LogFileSettings logs;
   private final Consumer<String> log;
-  private final Map<String, NodeHistory> histories = new HashMap<>();
+  private final Map<String, SupervisedNode> supervisedNodes = new HashMap<>();
 
   /**
    * The supervisor's state for one node: its latest process, its failures, and its next restart.
    */
-  private static final class NodeHistory {
+  private static final class SupervisedNode {
     final RestartPolicy policy = new RestartPolicy();
 
     /** The run file of the latest process of the node, or null if the node should not run. */
@@ -111,7 +111,7 @@ public final class Supervisor {
         if (recorded.isEmpty() && !StartedProcesses.of(data).all().isEmpty()) {
           // The supervisor's run file is gone while nodes still run, so the data directory was
           // probably moved. Wait in case it is moved back, and restart no node until then.
-          Thread.sleep(REST);
+          Thread.sleep(IDLE_CHECK_INTERVAL);
           continue;
         }
         if (recorded.filter(pid -> pid == ownPid).isEmpty()) {
@@ -132,7 +132,7 @@ public final class Supervisor {
           failure = reason;
         }
       }
-      rest(running);
+      awaitNextCheck(running);
     }
   }
 
@@ -143,8 +143,8 @@ public final class Supervisor {
   private List<ProcessHandle> processesIfAllRun() throws IOException {
     List<Optional<ProcessHandle>> processes =
         runs.nodes().stream()
-            .flatMap(node -> Stream.ofNullable(histories.get(node)))
-            .flatMap(history -> Stream.ofNullable(history.process))
+            .flatMap(node -> Stream.ofNullable(supervisedNodes.get(node)))
+            .flatMap(supervised -> Stream.ofNullable(supervised.process))
             .map(RunFile::process)
             .toList();
     return processes.contains(Optional.empty())
@@ -156,79 +156,82 @@ public final class Supervisor {
    * Waits until the next check is due, or until one of the processes ends. This method polls,
    * because Java gets no notification when a process that is not its child ends.
    */
-  private static void rest(List<ProcessHandle> running) throws InterruptedException {
+  private static void awaitNextCheck(List<ProcessHandle> running) throws InterruptedException {
     if (running.isEmpty()) {
       Thread.sleep(POLL);
       return;
     }
-    Deadline end = Deadline.in(REST);
+    Deadline end = Deadline.in(IDLE_CHECK_INTERVAL);
     do {
-      Thread.sleep(RESTING_POLL);
+      Thread.sleep(IDLE_POLL);
     } while (!end.passed() && running.stream().allMatch(ProcessLiveness::isAlive));
   }
 
   private void checkAll() throws IOException, InterruptedException {
     for (String node : runs.nodes()) {
-      NodeHistory history = histories.computeIfAbsent(node, name -> new NodeHistory());
+      SupervisedNode supervised =
+          supervisedNodes.computeIfAbsent(node, name -> new SupervisedNode());
       try {
-        check(node, history);
+        check(node, supervised);
       } catch (IOException | ToyctlException | ConfigException e) {
         // The reason might be temporary, such as a port that is not free yet. The supervisor tries
         // again.
         new StartObstacles(data).recordFailure(e);
-        logFailure(history, node + " could not be started: " + FailureText.reasonWithPath(e));
+        logFailure(supervised, node + " could not be started: " + FailureText.reasonWithPath(e));
       }
     }
   }
 
   /** Logs why a node does not run, unless the same reason was the last one logged for the node. */
-  private void logFailure(NodeHistory history, String reason) {
-    if (!reason.equals(history.failure)) {
+  private void logFailure(SupervisedNode supervised, String reason) {
+    if (!reason.equals(supervised.failure)) {
       log.accept(reason + "; the node is restarted until it runs");
-      history.failure = reason;
+      supervised.failure = reason;
     }
   }
 
-  private void check(String node, NodeHistory history) throws IOException, InterruptedException {
+  private void check(String node, SupervisedNode supervised)
+      throws IOException, InterruptedException {
     RunFile run = runs.read(node).orElse(null);
     if (run == null || run.desired() != RunFile.DesiredState.RUN) {
-      history.process = null;
-      history.restartPlanned = false;
-      history.failure = null;
+      supervised.process = null;
+      supervised.restartPlanned = false;
+      supervised.failure = null;
       return;
     }
     long now = System.nanoTime();
-    if (history.process == null || !history.process.sameProcess(run)) {
+    if (supervised.process == null || !supervised.process.sameProcess(run)) {
       if (run.restarts() == 0) {
-        history.policy.reset();
+        supervised.policy.reset();
       }
-      history.process = run;
-      history.seenNanos = now;
-      history.restartPlanned = false;
+      supervised.process = run;
+      supervised.seenNanos = now;
+      supervised.restartPlanned = false;
     }
     if (run.process().isPresent()) {
-      if (history.failure != null && now - history.seenNanos >= RestartPolicy.STABLE.toNanos()) {
+      if (supervised.failure != null
+          && now - supervised.seenNanos >= RestartPolicy.STABLE.toNanos()) {
         log.accept(node + " has been running for a minute again");
-        history.failure = null;
+        supervised.failure = null;
       }
       return;
     }
-    if (!history.restartPlanned) {
-      planRestart(run, history, now);
-    } else if (now - history.restartNanos >= 0) {
+    if (!supervised.restartPlanned) {
+      planRestart(run, supervised, now);
+    } else if (now - supervised.restartNanos >= 0) {
       // If the restart fails, the supervisor tries again after the longest delay.
-      history.restartNanos = now + RestartPolicy.MAX_DELAY.toNanos();
+      supervised.restartNanos = now + RestartPolicy.MAX_DELAY.toNanos();
       cluster.get().restart(run, catalog, Deadline.in(LOCK_TIMEOUT));
     }
   }
 
-  private void planRestart(RunFile run, NodeHistory history, long now) throws IOException {
+  private void planRestart(RunFile run, SupervisedNode supervised, long now) throws IOException {
     String reason = runs.exitReason(run);
-    Duration delay = history.policy.ended(Duration.ofNanos(now - history.seenNanos));
-    history.restartPlanned = true;
-    history.restartNanos = now + delay.toNanos();
+    Duration delay = supervised.policy.ended(Duration.ofNanos(now - supervised.seenNanos));
+    supervised.restartPlanned = true;
+    supervised.restartNanos = now + delay.toNanos();
     logFailure(
-        history,
+        supervised,
         run.node() + " ended: " + (reason == null ? "its log contains no reason" : reason));
   }
 }

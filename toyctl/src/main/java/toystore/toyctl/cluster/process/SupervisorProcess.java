@@ -17,7 +17,7 @@ import toystore.toyctl.cluster.datadir.RunFiles;
 
 /** Starts and ends the process that runs the {@link Supervisor}. */
 final class SupervisorProcess {
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
+  private static final Duration SIGTERM_TIME = Duration.ofSeconds(2);
 
   private final RunFiles runs;
   private final Supplier<NodeLauncher> launcher;
@@ -83,7 +83,7 @@ final class SupervisorProcess {
         // Try SIGTERM first. The resulting exit code tells systemd that the stop was intended, so
         // systemd does not restart the supervisor.
         boolean _ = process.get().destroy();
-        if (!ProcessLiveness.awaitEnd(process.get(), Deadline.in(deadline.atMost(PATIENCE)))) {
+        if (!ProcessLiveness.awaitEnd(process.get(), Deadline.in(deadline.atMost(SIGTERM_TIME)))) {
           boolean _ = process.get().destroyForcibly();
         }
         if (!ProcessLiveness.awaitEnd(process.get(), deadline)) {

@@ -64,7 +64,7 @@ final class WaitMonitor {
    *     cause. Either the node belongs to another history than its group, or it needs nodes that
    *     the user has not started yet
    */
-  boolean givesUp(Node node, NodeStatus status) throws InterruptedException {
+  boolean shouldStopWaiting(Node node, NodeStatus status) throws InterruptedException {
     Deadline next = nextChecks.get(node);
     if (next != null && !next.passed()) {
       return false;
@@ -81,23 +81,23 @@ final class WaitMonitor {
       givenUp.put(node, reason.missing().stream().map(Node::name).toList());
       return true;
     }
-    tell(node, reason);
+    notifyUser(node, reason);
     return false;
   }
 
   /**
    * Tells the user if a joining replica waits for missing nodes. Such a replica must first copy the
    * data of its group and does not listen on its port yet, so there is no status to pass to {@link
-   * #givesUp}.
+   * #shouldStopWaiting}.
    */
   void checkJoining(Node node) throws InterruptedException {
     Deadline next = nextChecks.get(node);
     if ((next == null || next.passed()) && runs.isJoining(node.name())) {
-      tell(node, reason(node, null));
+      notifyUser(node, reason(node, null));
     }
   }
 
-  private void tell(Node node, WaitReason reason) {
+  private void notifyUser(Node node, WaitReason reason) {
     String sentence = node.name() + " " + reason.text();
     if (!reason.missing().isEmpty() && told.add(sentence)) {
       notices.accept(sentence);
@@ -106,16 +106,16 @@ final class WaitMonitor {
   }
 
   /**
-   * Returns the nodes for which {@link #givesUp} has returned true because they need nodes that the
-   * user has not started. Each value lists those needed nodes.
+   * Returns the nodes for which {@link #shouldStopWaiting} has returned true because they need
+   * nodes that the user has not started. Each value lists those needed nodes.
    */
   Map<Node, List<String>> givenUp() {
     return givenUp;
   }
 
   /**
-   * Returns the warning for the user if {@link #givesUp} has found that this node belongs to
-   * another history than its group, and otherwise null.
+   * Returns the warning for the user if {@link #shouldStopWaiting} has found that this node belongs
+   * to another history than its group, and otherwise null.
    */
   @Nullable String otherHistory(Node node) {
     return outsiders.get(node.name());
@@ -131,7 +131,8 @@ final class WaitMonitor {
     return !missing.isEmpty()
         && missing.stream()
             .allMatch(other ->
-                isBeside(other, node) && !(supervised && runs.read(other.name()).isPresent()))
+                isOnSameLocalHost(other, node)
+                    && !(supervised && runs.read(other.name()).isPresent()))
         && client.probeAll(missing, PROBE_TIMEOUT).values().stream()
             .allMatch(ProbeResult.Refused.class::isInstance);
   }
@@ -155,7 +156,7 @@ final class WaitMonitor {
         .forEach((other, probe) -> {
           if (probe instanceof ProbeResult.Answered) {
             running.add(other);
-          } else if (probe instanceof ProbeResult.Refused && isBeside(other, node)) {
+          } else if (probe instanceof ProbeResult.Refused && isOnSameLocalHost(other, node)) {
             stopped.add(other);
           }
         });
@@ -169,7 +170,7 @@ final class WaitMonitor {
    * computer. Only such a node can be known to be stopped, because only its run file is here. A
    * node on another host that refuses connections may just be starting.
    */
-  static boolean isBeside(Node other, Node node) {
+  static boolean isOnSameLocalHost(Node other, Node node) {
     return other.host().equals(node.host()) && NodePorts.isLocal(other);
   }
 }

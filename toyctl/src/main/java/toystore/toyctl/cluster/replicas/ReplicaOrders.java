@@ -1,7 +1,7 @@
 package toystore.toyctl.cluster.replicas;
 
 import org.jspecify.annotations.Nullable;
-import toystore.internal.message.HeldOrders;
+import toystore.internal.message.ReplicaOrderPage;
 import toystore.internal.stored.order.LoggedOrder;
 
 /**
@@ -10,7 +10,7 @@ import toystore.internal.stored.order.LoggedOrder;
  * @param whyFromFile why the orders were read directly from the replica's H2 file, such as "does
  *     not run"; null if the replica has answered
  */
-public record ReplicaOrders(String replica, HeldOrders orders, @Nullable String whyFromFile) {
+public record ReplicaOrders(String replica, ReplicaOrderPage orders, @Nullable String whyFromFile) {
   /**
    * Returns the order with this number, or null if it is not in the page of orders that was read.
    * The order numbers in a page are consecutive.

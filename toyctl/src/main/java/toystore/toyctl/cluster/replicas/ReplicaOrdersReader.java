@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import toystore.db.log.files.DurableFiles;
 import toystore.db.log.patience.Patience;
 import toystore.internal.codec.Json;
-import toystore.internal.message.HeldOrders;
+import toystore.internal.message.ReplicaOrderPage;
 import toystore.internal.stored.order.LoggedOrder;
 import toystore.internal.text.FailureText;
 import toystore.runtime.cluster.ProbeResult;
@@ -72,7 +72,7 @@ public final class ReplicaOrdersReader {
     }
   }
 
-  private HeldOrders ask(Node node, long count, long after, int limit)
+  private ReplicaOrderPage ask(Node node, long count, long after, int limit)
       throws IOException, InterruptedException {
     long archived = client.archived(node, timeout).count();
     List<LoggedOrder> rows = new ArrayList<>();
@@ -87,7 +87,7 @@ public final class ReplicaOrdersReader {
       rows.addAll(page);
       last = page.getLast().number();
     }
-    return new HeldOrders(count, archived, rows);
+    return new ReplicaOrderPage(count, archived, rows);
   }
 
   private void requireFile(Node node) {
@@ -112,7 +112,7 @@ public final class ReplicaOrdersReader {
    * Reads the orders from the replica's H2 file by running a program of the order service in a
    * separate process. Only the order service contains the code for H2 and its tables.
    */
-  private HeldOrders readFile(Node node, long after, int limit)
+  private ReplicaOrderPage readFile(Node node, long after, int limit)
       throws IOException, InterruptedException {
     // The orders stay private, because a new temporary directory is readable only by its owner.
     Path scratch = Files.createTempDirectory("toystore-replica-");
@@ -146,7 +146,7 @@ public final class ReplicaOrdersReader {
       if (process.exitValue() != 0) {
         throw new IOException(Files.readString(err).strip());
       }
-      return Json.fromJson(Files.readAllBytes(out), HeldOrders.class);
+      return Json.fromJson(Files.readAllBytes(out), ReplicaOrderPage.class);
     } finally {
       DurableFiles.deleteTree(scratch);
     }

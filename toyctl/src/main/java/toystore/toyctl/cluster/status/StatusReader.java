@@ -196,7 +196,7 @@ public final class StatusReader {
     boolean alive = run != null && run.process().isPresent();
     NodeAnswer answer = client.ask(node, TIMEOUT);
     if (answer.result() instanceof ProbeResult.Answered answered
-        && foreign.answered(node, answered.status())) {
+        && foreign.isForeignAnswer(node, answered.status())) {
       answer = new NodeAnswer(node, new ProbeResult.Refused(), answer.answerMs(), null);
     }
     // A node that rejects toyctl's certificate may just close the connection without giving a

@@ -101,7 +101,7 @@ class ProcessSharingTest {
     ProcessSharing sharing = sharing(false);
     List<Node> catalog = config(false).nodes(Role.CATALOG);
 
-    assertThatThrownBy(() -> sharing.requireWhole(List.of("order-1"), "stop"))
+    assertThatThrownBy(() -> sharing.requireWholeProcesses(List.of("order-1"), "stop"))
         .isInstanceOfSatisfying(
             ToyctlException.class,
             e -> {
@@ -114,9 +114,9 @@ class ProcessSharingTest {
         .isInstanceOfSatisfying(
             ToyctlException.class,
             e -> assertThat(e.remedy()).isEqualTo("toyctl restart catalog order-1 frontend"));
-    sharing.requireWhole(List.of("frontend", "order-1", "catalog"), "stop");
+    sharing.requireWholeProcesses(List.of("frontend", "order-1", "catalog"), "stop");
     process.destroyForcibly().waitFor();
-    sharing.requireWhole(List.of("order-1"), "stop");
+    sharing.requireWholeProcesses(List.of("order-1"), "stop");
   }
 
   @Test

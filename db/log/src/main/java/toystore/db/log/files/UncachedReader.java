@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads files from the disk, and not from the page cache of the operating system. */
 public final class UncachedReader {
-  private static final int PIECE_BYTES = 256 << 10;
+  private static final int CHUNK_BYTES = 256 << 10;
 
   /**
    * The open option for direct I/O, which bypasses the page cache, or null if this JDK lacks the
@@ -59,17 +59,17 @@ public final class UncachedReader {
     byte[] content = new byte[Math.toIntExact(channel.size())];
     // Direct I/O requires that the file position, the length and the memory address of each read
     // are multiples of the block size.
-    int pieceBytes = Math.ceilDiv(PIECE_BYTES, blockBytes) * blockBytes;
-    ByteBuffer piece = ByteBuffer.allocateDirect(pieceBytes + blockBytes).alignedSlice(blockBytes);
+    int chunkBytes = Math.ceilDiv(CHUNK_BYTES, blockBytes) * blockBytes;
+    ByteBuffer chunk = ByteBuffer.allocateDirect(chunkBytes + blockBytes).alignedSlice(blockBytes);
     int done = 0;
     while (done < content.length) {
-      piece.clear();
-      int count = channel.read(piece, done);
+      chunk.clear();
+      int count = channel.read(chunk, done);
       if (count <= 0) {
         throw new IOException("the file has become shorter");
       }
       int used = Math.min(count, content.length - done);
-      piece.get(0, content, done, used);
+      chunk.get(0, content, done, used);
       done += used;
     }
     return content;

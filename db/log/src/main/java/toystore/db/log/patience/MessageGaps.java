@@ -19,7 +19,7 @@ public final class MessageGaps {
    * reported as a delay if it exceeds the election timeout plus the current extra time by this
    * much.
    */
-  private static final long AWAY = Duration.ofSeconds(1).toNanos();
+  private static final long OUTAGE_MARGIN = Duration.ofSeconds(1).toNanos();
 
   /**
    * The time below which a leadership counts as short. If a leader replaces a silent leader, and
@@ -80,7 +80,7 @@ public final class MessageGaps {
   private void fromPeer(String peer, long term, long now) {
     Message before = last.put(peer, new Message(term, now));
     long gap = before == null || before.term() != term ? 0 : now - before.at();
-    if (gap > timeout && gap < timeout + AWAY + patience.extraNanos()) {
+    if (gap > timeout && gap < timeout + OUTAGE_MARGIN + patience.extraNanos()) {
       patience.observeDelay(gap - timeout / 2);
     }
   }

@@ -52,7 +52,7 @@ public final class Patience {
   private static final long SAME_CAUSE = 100 * MILLI;
 
   private static final long HALF_LIFE = 10_000 * MILLI;
-  private static final long FORGOTTEN = 10 * MILLI;
+  private static final long NEGLIGIBLE_EXTRA = 10 * MILLI;
 
   /**
    * The number of runnable threads per core that a busy store can cause by itself. Only threads
@@ -63,17 +63,17 @@ public final class Patience {
   /** The extra time for each runnable thread per core beyond {@link #OWN_THREADS}. */
   private static final long PER_THREAD = 300 * MILLI;
 
-  private static final long RUN_QUEUE_LASTS = 20 * MILLI;
+  private static final long RUN_QUEUE_CACHE_TIME = 20 * MILLI;
 
   private final LongSupplier clock;
   private final DoubleSupplier runQueue;
   private final long longest;
 
-  private long learned;
-  private long learnedAt;
+  private long extraFromDelays;
+  private long lastDelayAt;
   private long beforeLastStep;
-  private volatile long crowded;
-  private volatile long crowdedAt;
+  private volatile long extraFromLoad;
+  private volatile long loadMeasuredAt;
 
   /**
    * Creates an instance that has observed no delay yet.
@@ -84,8 +84,8 @@ public final class Patience {
     this.clock = clock;
     this.runQueue = runQueue;
     this.longest = longest.toNanos();
-    this.learnedAt = clock.getAsLong();
-    this.crowdedAt = learnedAt - RUN_QUEUE_LASTS;
+    this.lastDelayAt = clock.getAsLong();
+    this.loadMeasuredAt = lastDelayAt - RUN_QUEUE_CACHE_TIME;
   }
 
   /** Creates an instance that uses the real clock and the run queue of this machine. */
@@ -110,13 +110,13 @@ public final class Patience {
     }
     synchronized (this) {
       long now = clock.getAsLong();
-      long present = learned(now);
-      if (now - learnedAt > SAME_CAUSE) {
+      long present = extraFromDelays(now);
+      if (now - lastDelayAt > SAME_CAUSE) {
         beforeLastStep = present;
       }
       long wanted = Math.min(MARGIN * (delay - HARMLESS_DELAY), beforeLastStep + LARGEST_STEP);
-      learned = Math.max(present, Math.min(wanted, longest));
-      learnedAt = now;
+      extraFromDelays = Math.max(present, Math.min(wanted, longest));
+      lastDelayAt = now;
     }
   }
 
@@ -126,12 +126,12 @@ public final class Patience {
    */
   public long extraNanos() {
     long now = clock.getAsLong();
-    if (now - crowdedAt >= RUN_QUEUE_LASTS) {
-      crowded =
+    if (now - loadMeasuredAt >= RUN_QUEUE_CACHE_TIME) {
+      extraFromLoad =
           Math.clamp((long) ((runQueue.getAsDouble() - OWN_THREADS) * PER_THREAD), 0, longest);
-      crowdedAt = now;
+      loadMeasuredAt = now;
     }
-    return Math.max(crowded, learned(now));
+    return Math.max(extraFromLoad, extraFromDelays(now));
   }
 
   /** Returns the timeout plus the current extra time. */
@@ -155,13 +155,13 @@ public final class Patience {
     return waited > timeout && waited > timeout + extraNanos();
   }
 
-  private synchronized long learned(long now) {
-    if (learned == 0) {
+  private synchronized long extraFromDelays(long now) {
+    if (extraFromDelays == 0) {
       return 0;
     }
-    long left = (long) (learned * Math.pow(0.5, (double) (now - learnedAt) / HALF_LIFE));
-    if (left < FORGOTTEN) {
-      learned = 0;
+    long left = (long) (extraFromDelays * Math.pow(0.5, (double) (now - lastDelayAt) / HALF_LIFE));
+    if (left < NEGLIGIBLE_EXTRA) {
+      extraFromDelays = 0;
       return 0;
     }
     return left;

@@ -139,8 +139,8 @@ public final class PeriodicTask implements AutoCloseable {
     // A node runs with -XX:+ExitOnOutOfMemoryError, so a full heap ends the JVM at once. An
     // OutOfMemoryError that arrives here therefore means that the operating system has refused to
     // start a thread.
-    boolean passing = failure instanceof OutOfMemoryError;
-    if (failure instanceof Error && !passing && halt != null) {
+    boolean threadRefused = failure instanceof OutOfMemoryError;
+    if (failure instanceof Error && !threadRefused && halt != null) {
       // This call normally halts the process. It returns only if the node is already stopping, or
       // if the node is a throwaway copy that warms up the JVM before a sale (a rehearsal).
       halt.accept("the task " + name + " failed", failure);

@@ -51,7 +51,7 @@ final class Membership {
       this.includesSelf = true;
       return;
     }
-    this.history = withOwnList(recorded.agreeingWith(log));
+    this.history = withoutUnknownListIfAlone(recorded.agreeingWith(log));
     // Accept messages from the members of all lists, not only of the last list. A former member may
     // become the leader if the entry that removed it was never committed.
     for (MemberList list : history.lists()) {
@@ -71,7 +71,7 @@ final class Membership {
    * contains only this member. The only member of a group cannot have missed a membership change,
    * even if it has lost the end of its log.
    */
-  private MemberHistory withOwnList(MemberHistory recorded) {
+  private MemberHistory withoutUnknownListIfAlone(MemberHistory recorded) {
     int count = recorded.lists().size();
     if (recorded.latest().isKnown() || count < 2) {
       return recorded;

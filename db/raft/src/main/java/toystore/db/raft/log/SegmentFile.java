@@ -86,7 +86,7 @@ final class SegmentFile {
     long newEnd = (neededEnd / RESERVE_BYTES + 1) * RESERVE_BYTES;
     long position = Math.max(reservedEnd, dataEnd);
     while (position < newEnd) {
-      ByteBuffer zeros = Zeros.piece(newEnd - position);
+      ByteBuffer zeros = Zeros.chunk(newEnd - position);
       int length = zeros.remaining();
       opened().write(zeros, position);
       position += length;

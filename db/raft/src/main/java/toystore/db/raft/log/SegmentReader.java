@@ -184,26 +184,26 @@ final class SegmentReader {
               ? new SegmentReader(name, bytes, known, entry.start(), secret)
               : new SegmentReader(
                   name, bytes, new LogPosition(entry.term(), entry.index()), entry.end(), secret);
-      boolean isLast = reader.readsLastEntry();
-      int rowEnd = reader.index.end();
+      boolean isLast = reader.tryReadToEnd();
+      int runEnd = reader.index.end();
       if (entry.start() == headerEnd
-          || rowEnd >= end
+          || runEnd >= end
           || SyncMark.isBetween(
-              bytes, entry.start() - SyncMark.BYTES, rowEnd, name.firstIndex(), secret)) {
+              bytes, entry.start() - SyncMark.BYTES, runEnd, name.firstIndex(), secret)) {
         if (isLast) {
           return reader;
         }
         firstIndex = reader.lastIndex() + 1;
         known = reader.last();
       }
-      offset = rowEnd + 1;
+      offset = runEnd + 1;
     }
   }
 
   /**
    * Reads entries up to the end of the segment. Returns false if it meets damage before the end.
    */
-  private boolean readsLastEntry() {
+  private boolean tryReadToEnd() {
     try {
       readSyncedEntries();
       requireLastEntry();
@@ -265,7 +265,7 @@ final class SegmentReader {
       }
       index.add(entry.term(), entry.size());
     }
-    if (!Zeros.fill(bytes, index.end(), bytes.limit())) {
+    if (!Zeros.allZero(bytes, index.end(), bytes.limit())) {
       throw new IOException("bytes other than zero follow entry " + lastIndex());
     }
   }

@@ -29,7 +29,7 @@ final class TornTail {
   private final ByteBuffer bytes;
   private final int start;
   private final long missingIndex;
-  private final int written;
+  private final int dataEnd;
 
   /**
    * Creates a classifier for the end of this file content.
@@ -41,7 +41,7 @@ final class TornTail {
     this.bytes = bytes;
     this.start = start;
     this.missingIndex = missingIndex;
-    this.written = Zeros.endOfData(bytes, start, bytes.limit());
+    this.dataEnd = Zeros.endOfData(bytes, start, bytes.limit());
   }
 
   /**
@@ -54,8 +54,8 @@ final class TornTail {
   boolean wasNeverSynced(boolean marks, long secret) {
     boolean synced =
         marks
-            ? SyncMark.isBetween(bytes, start, written, missingIndex, secret)
-            : RecordExtent.firstEntry(bytes, start, written, missingIndex) != null;
+            ? SyncMark.isBetween(bytes, start, dataEnd, missingIndex, secret)
+            : RecordExtent.firstEntry(bytes, start, dataEnd, missingIndex) != null;
     return !synced && isInterruptedWrite();
   }
 
@@ -81,7 +81,7 @@ final class TornTail {
    */
   private boolean isLost(int offset) {
     int sectorEnd = (offset / SECTOR_BYTES + 1) * SECTOR_BYTES;
-    return Zeros.fill(bytes, offset, Math.max(offset, Math.min(sectorEnd, bytes.limit())));
+    return Zeros.allZero(bytes, offset, Math.max(offset, Math.min(sectorEnd, bytes.limit())));
   }
 
   /**
@@ -89,7 +89,7 @@ final class TornTail {
    * valid record and this offset contains only zeros.
    */
   private boolean lacksBytesBefore(int end) {
-    return written < end || losesSectorBefore(end);
+    return dataEnd < end || losesSectorBefore(end);
   }
 
   private boolean losesSectorBefore(int end) {
@@ -106,9 +106,9 @@ final class TornTail {
    * bytes are too few to contain the entry's index.
    */
   private boolean isExpected(RecordExtent record) {
-    int shown = Math.min((start / SECTOR_BYTES + 1) * SECTOR_BYTES, written);
+    int firstSectorEnd = Math.min((start / SECTOR_BYTES + 1) * SECTOR_BYTES, dataEnd);
     return SyncMark.hasLength(record.length())
-        || record.bodyStart() + RecordExtent.ENTRY_HEADER_BYTES > shown
+        || record.bodyStart() + RecordExtent.ENTRY_HEADER_BYTES > firstSectorEnd
         || record.isEntryWithIndex(bytes, missingIndex, missingIndex);
   }
 
@@ -139,10 +139,10 @@ final class TornTail {
    * of the record was lost too, so this method returns false in that case.
    */
   private boolean contradictsItsChecksum(RecordExtent record) {
-    if (written <= record.checksumStart() || losesSectorBefore(record.end())) {
+    if (dataEnd <= record.checksumStart() || losesSectorBefore(record.end())) {
       return false;
     }
-    int missingBits = Byte.SIZE * (record.end() - written);
+    int missingBits = Byte.SIZE * (record.end() - dataEnd);
     return record.checksum(bytes) >>> missingBits
         != bytes.getInt(record.checksumStart()) >>> missingBits;
   }

@@ -12,7 +12,7 @@ final class Zeros {
    * purpose. The page cache keeps the bytes of one write together as one block, and later writes
    * into the reserved space are faster if these blocks are small.
    */
-  private static final ByteBuffer PIECE = ByteBuffer.allocateDirect(16 << 10).asReadOnlyBuffer();
+  private static final ByteBuffer CHUNK = ByteBuffer.allocateDirect(16 << 10).asReadOnlyBuffer();
 
   private Zeros() {}
 
@@ -20,12 +20,12 @@ final class Zeros {
    * Returns a read-only buffer of zeros. Its length is {@code wanted}, but at most the size of one
    * chunk.
    */
-  static ByteBuffer piece(long wanted) {
-    return PIECE.slice(0, (int) Math.min(PIECE.capacity(), wanted));
+  static ByteBuffer chunk(long wanted) {
+    return CHUNK.slice(0, (int) Math.min(CHUNK.capacity(), wanted));
   }
 
   /** Returns whether all bytes in {@code [start, end)} are zero. */
-  static boolean fill(ByteBuffer bytes, int start, int end) {
+  static boolean allZero(ByteBuffer bytes, int start, int end) {
     return endOfData(bytes, start, end) == start;
   }
 
@@ -33,15 +33,15 @@ final class Zeros {
   static int endOfData(ByteBuffer bytes, int start, int end) {
     int dataEnd = end;
     while (dataEnd > start) {
-      ByteBuffer zeros = piece(dataEnd - (long) start);
-      int pieceStart = dataEnd - zeros.remaining();
-      if (!bytes.slice(pieceStart, zeros.remaining()).equals(zeros)) {
+      ByteBuffer zeros = chunk(dataEnd - (long) start);
+      int chunkStart = dataEnd - zeros.remaining();
+      if (!bytes.slice(chunkStart, zeros.remaining()).equals(zeros)) {
         while (bytes.get(dataEnd - 1) == 0) {
           dataEnd--;
         }
         return dataEnd;
       }
-      dataEnd = pieceStart;
+      dataEnd = chunkStart;
     }
     return start;
   }

@@ -40,12 +40,12 @@ final class IntactSegments {
         Segment segment = read(names.get(i), last);
         String gap = log.gapBefore(segment);
         if (gap != null) {
-          log.beginAnew(i, gap);
+          log.discardFilesBefore(i, gap);
         }
         log.segments.add(segment);
       } catch (IOException e) {
         Segment rest = last ? afterDamage(names.get(i), e) : null;
-        log.beginAnew(i + 1, String.valueOf(e.getMessage()));
+        log.discardFilesBefore(i + 1, String.valueOf(e.getMessage()));
         if (rest != null) {
           log.segments.add(rest);
         }
@@ -64,7 +64,7 @@ final class IntactSegments {
    * Discards the segments that were read so far, and marks all files before {@code
    * names.get(firstFile)} as unused.
    */
-  private void beginAnew(int firstFile, String damage) {
+  private void discardFilesBefore(int firstFile, String damage) {
     segments.clear();
     unused.clear();
     names.subList(0, firstFile).forEach(name -> unused.add(name.file()));

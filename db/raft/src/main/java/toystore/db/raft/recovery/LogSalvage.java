@@ -8,9 +8,9 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogPosition;
+import toystore.db.raft.log.IntactRun;
 import toystore.db.raft.log.Segment;
 import toystore.db.raft.log.SegmentName;
-import toystore.db.raft.log.SegmentPiece;
 
 /**
  * Copies the best part of a damaged Raft log, so that the only member of a group can continue with
@@ -30,12 +30,12 @@ final class LogSalvage {
    * @return the term of the last copied entry, or 0 if there is none
    */
   static long copyBestPart(Path damaged, LogPosition applied, Path target) throws IOException {
-    List<List<SegmentPiece>> parts = parts(damaged);
+    List<List<IntactRun>> parts = parts(damaged);
     if (parts.isEmpty()) {
       LOG.log(Level.WARNING, "{0} contains no intact entry", damaged);
       return 0;
     }
-    List<SegmentPiece> best =
+    List<IntactRun> best =
         parts.stream()
             .filter(part -> part.getFirst().base().index() <= applied.index())
             .max(Comparator.comparingLong(part -> part.getLast().last().index()))
@@ -55,24 +55,24 @@ final class LogSalvage {
    * Reads the log and returns its parts in order. A part can span several segment files, so it is a
    * list with one run of entries for each file.
    */
-  private static List<List<SegmentPiece>> parts(Path damaged) throws IOException {
-    List<List<SegmentPiece>> parts = new ArrayList<>();
+  private static List<List<IntactRun>> parts(Path damaged) throws IOException {
+    List<List<IntactRun>> parts = new ArrayList<>();
     LogPosition end = LogPosition.NONE;
     for (SegmentName name : SegmentName.listIntact(damaged)) {
-      for (SegmentPiece piece : SegmentPiece.of(name, end)) {
-        if (parts.isEmpty() || !piece.base().equals(end)) {
+      for (IntactRun run : IntactRun.of(name, end)) {
+        if (parts.isEmpty() || !run.base().equals(end)) {
           parts.add(new ArrayList<>());
         }
-        parts.getLast().add(piece);
-        end = piece.last();
+        parts.getLast().add(run);
+        end = run.last();
       }
     }
     return parts;
   }
 
   /** Logs the intact entries that the member cannot use because earlier entries are missing. */
-  private static void logLosses(List<List<SegmentPiece>> parts, long reached) {
-    for (List<SegmentPiece> part : parts) {
+  private static void logLosses(List<List<IntactRun>> parts, long reached) {
+    for (List<IntactRun> part : parts) {
       long base = part.getFirst().base().index();
       long last = part.getLast().last().index();
       if (last > reached && base > reached) {
@@ -88,13 +88,13 @@ final class LogSalvage {
     }
   }
 
-  private static void copy(List<SegmentPiece> part, Path target) throws IOException {
+  private static void copy(List<IntactRun> part, Path target) throws IOException {
     @Nullable Segment previous = null;
-    for (SegmentPiece piece : part) {
+    for (IntactRun run : part) {
       if (previous != null) {
         previous.finish();
       }
-      previous = piece.copyTo(target);
+      previous = run.copyTo(target);
     }
     if (previous != null) {
       previous.close();

@@ -125,7 +125,7 @@ final class EarlierOrders {
       throws IOException, InterruptedException {
     long position = after;
     while (position < last && stream.queue().ended() == null) {
-      int limit = (int) Math.min(OrderFeed.PAGE, last - position);
+      int limit = (int) Math.min(OrderBroadcaster.PAGE, last - position);
       OrderEvents page = page(stream, position, limit);
       if (page == null) {
         // No replica can answer now, for example during an election. Keep the connection alive, and

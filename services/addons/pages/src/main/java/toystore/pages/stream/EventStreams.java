@@ -32,8 +32,8 @@ import toystore.internal.http.ApiException;
 import toystore.node.access.IdentifiedClient;
 import toystore.node.http.ApiResponses;
 import toystore.node.overload.Bulkhead;
-import toystore.node.overload.HeapShare;
-import toystore.pages.stream.OpenStream.Silence;
+import toystore.node.overload.ClientHeap;
+import toystore.pages.stream.OpenStream.KeepAlive;
 import toystore.pages.stream.StreamRequest.Topic;
 import toystore.protocol.api.Restore;
 
@@ -116,11 +116,11 @@ public final class EventStreams implements PagedStreams, AutoCloseable {
     void send(OpenStream stream) throws IOException, InterruptedException;
   }
 
-  private final Map<Topic, StateFeed> feeds = new EnumMap<>(Topic.class);
+  private final Map<Topic, StateBroadcaster> broadcasters = new EnumMap<>(Topic.class);
   private final StreamSources sources;
   private final EventMemory memory;
   private final Map<OrderView, EarlierOrders> earlierOrders = new EnumMap<>(OrderView.class);
-  private final Map<OrderView, OrderFeed> orderFeeds = new EnumMap<>(OrderView.class);
+  private final Map<OrderView, OrderBroadcaster> orderBroadcasters = new EnumMap<>(OrderView.class);
   private final RestoreWatch restoreWatch;
   private final Limits limits;
   private final Semaphore free;
@@ -140,7 +140,7 @@ public final class EventStreams implements PagedStreams, AutoCloseable {
         new Limits(
             maxStreams,
             1 << 20,
-            HeapShare.ofClients() / HEAP_PART,
+            ClientHeap.bytes() / HEAP_PART,
             MAX_MEMORY_WAIT,
             Duration.ofSeconds(10)),
         UnaryOperator.identity());
@@ -166,9 +166,9 @@ public final class EventStreams implements PagedStreams, AutoCloseable {
     for (OrderView view : OrderView.values()) {
       EarlierOrders orders = new EarlierOrders(sources, view, memory, this::awaitFreeMemory);
       earlierOrders.put(view, orders);
-      orderFeeds.put(
+      orderBroadcasters.put(
           view,
-          new OrderFeed(
+          new OrderBroadcaster(
               pace.apply(ORDER_INTERVAL),
               memory,
               (after, limit) -> {
@@ -177,9 +177,9 @@ public final class EventStreams implements PagedStreams, AutoCloseable {
               }));
     }
     this.free = new Semaphore(limits.streams());
-    addFeed(Topic.PRODUCTS, PAGE_INTERVAL, null, new ProductSource(sources::products));
+    addBroadcaster(Topic.PRODUCTS, PAGE_INTERVAL, null, new ProductSource(sources::products));
     ClusterSource cluster = new ClusterSource(sources::glanceAtCluster);
-    addFeed(
+    addBroadcaster(
         Topic.CLUSTER,
         CLUSTER_INTERVAL,
         () ->
@@ -187,22 +187,23 @@ public final class EventStreams implements PagedStreams, AutoCloseable {
                 ? CALM_CLUSTER_INTERVAL
                 : IDLE_CLUSTER_INTERVAL,
         cluster);
-    addFeed(Topic.VERDICT, CLUSTER_INTERVAL, null, new VerdictSource(sources::glanceAtCluster));
-    addFeed(
+    addBroadcaster(
+        Topic.VERDICT, CLUSTER_INTERVAL, null, new VerdictSource(sources::glanceAtCluster));
+    addBroadcaster(
         Topic.ORDERS,
         PAGE_INTERVAL,
         null,
         new NewestOrdersSource(count -> sources.read(OrderView.PLAIN.newest(count, false))));
   }
 
-  private void addFeed(
+  private void addBroadcaster(
       Topic topic,
       Duration interval,
       @Nullable Supplier<Duration> idleInterval,
       StateSource source) {
-    feeds.put(
+    broadcasters.put(
         topic,
-        new StateFeed(
+        new StateBroadcaster(
             topic.toString(),
             pace.apply(interval),
             idleInterval == null ? null : () -> pace.apply(idleInterval.get()),
@@ -213,13 +214,13 @@ public final class EventStreams implements PagedStreams, AutoCloseable {
             }));
   }
 
-  private StateFeed feed(Topic topic) {
-    return Objects.requireNonNull(feeds.get(topic), "each topic has a feed");
+  private StateBroadcaster broadcaster(Topic topic) {
+    return Objects.requireNonNull(broadcasters.get(topic), "each topic has a feed");
   }
 
   /** Starts polling the state of the nodes. */
   public void start() {
-    feed(Topic.CLUSTER).start();
+    broadcaster(Topic.CLUSTER).start();
   }
 
   /**
@@ -232,17 +233,17 @@ public final class EventStreams implements PagedStreams, AutoCloseable {
 
   /** Streams the products. */
   public void products(ServerRequest request, ServerResponse response) {
-    follow(request, response, Set.of(Topic.PRODUCTS), Silence.OF_PROGRAM);
+    follow(request, response, Set.of(Topic.PRODUCTS), KeepAlive.OF_PROGRAM);
   }
 
   /** Streams the state of the nodes. */
   public void cluster(ServerRequest request, ServerResponse response) {
-    follow(request, response, Set.of(Topic.CLUSTER), Silence.OF_PROGRAM);
+    follow(request, response, Set.of(Topic.CLUSTER), KeepAlive.OF_PROGRAM);
   }
 
   /** Streams the topics that a web page requests, on one connection. */
   public void topics(ServerRequest request, ServerResponse response) {
-    follow(request, response, StreamRequest.topics(request), Silence.OF_PAGE);
+    follow(request, response, StreamRequest.topics(request), KeepAlive.OF_PAGE);
   }
 
   /** Returns the number of open streams. */
@@ -251,17 +252,17 @@ public final class EventStreams implements PagedStreams, AutoCloseable {
   }
 
   private void follow(
-      ServerRequest request, ServerResponse response, Set<Topic> topics, Silence silence) {
+      ServerRequest request, ServerResponse response, Set<Topic> topics, KeepAlive keepAlive) {
     StreamRequest.requireEventsAccepted(request);
     open(
         request,
         response,
         stream -> {
           try {
-            topics.forEach(topic -> feed(topic).join(stream.queue()));
-            stream.sendQueue(silence);
+            topics.forEach(topic -> broadcaster(topic).join(stream.queue()));
+            stream.sendQueue(keepAlive);
           } finally {
-            topics.forEach(topic -> feed(topic).leave(stream.queue()));
+            topics.forEach(topic -> broadcaster(topic).leave(stream.queue()));
           }
         });
   }
@@ -274,7 +275,7 @@ public final class EventStreams implements PagedStreams, AutoCloseable {
     StreamRequest.requireEventsAccepted(request);
     OrderView view = OrderView.of(request);
     EarlierOrders orders = Objects.requireNonNull(earlierOrders.get(view));
-    OrderFeed newOrders = Objects.requireNonNull(orderFeeds.get(view));
+    OrderBroadcaster newOrders = Objects.requireNonNull(orderBroadcasters.get(view));
     long resumed = StreamRequest.position(request);
     List<Restore> restores = restoreWatch.read();
     List<Restore> concerning = restores.stream().filter(one -> one.concerns(resumed)).toList();
@@ -292,7 +293,7 @@ public final class EventStreams implements PagedStreams, AutoCloseable {
             long position = orders.sendUntilNow(stream, after);
             long joinedAt = newOrders.join(stream.queue(), position);
             orders.sendUntil(stream, position, joinedAt);
-            stream.sendQueue(Silence.OF_PROGRAM);
+            stream.sendQueue(KeepAlive.OF_PROGRAM);
           } finally {
             newOrders.leave(stream.queue());
             restoreWatch.remove(stream);
@@ -309,7 +310,7 @@ public final class EventStreams implements PagedStreams, AutoCloseable {
       PagedStream pages =
           new PagedStream(
               sources.apply(request), pageSize, memory, this::awaitFreeMemory, reads, longPages);
-      PagedStream.Start start = pages.check(StreamRequest.place(request));
+      PagedStream.Start start = pages.check(StreamRequest.cursor(request));
       open(request, response, stream -> pages.send(stream, start));
     };
   }
@@ -393,7 +394,7 @@ public final class EventStreams implements PagedStreams, AutoCloseable {
     }
     guard.close();
     restoreWatch.close();
-    orderFeeds.values().forEach(OrderFeed::close);
-    feeds.values().forEach(StateFeed::close);
+    orderBroadcasters.values().forEach(OrderBroadcaster::close);
+    broadcasters.values().forEach(StateBroadcaster::close);
   }
 }

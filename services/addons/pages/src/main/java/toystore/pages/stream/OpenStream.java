@@ -15,18 +15,18 @@ final class OpenStream {
    * @param sign the encoded keep-alive
    */
   @SuppressWarnings("ArrayRecordComponent") // instances are never compared
-  record Silence(Duration after, byte[] sign) {
+  record KeepAlive(Duration after, byte[] sign) {
     /**
      * The keep-alive for clients of the API. Without it, the client or a proxy may close the idle
      * connection.
      */
-    static final Silence OF_PROGRAM = new Silence(Duration.ofSeconds(10), SseEvent.KEEP_ALIVE);
+    static final KeepAlive OF_PROGRAM = new KeepAlive(Duration.ofSeconds(10), SseEvent.KEEP_ALIVE);
 
     /**
      * The keep-alive for the store's web pages. It is frequent enough for a page to tell its user
      * within three seconds that this front end has stopped answering.
      */
-    static final Silence OF_PAGE = new Silence(Duration.ofSeconds(1), SseEvent.ALIVE);
+    static final KeepAlive OF_PAGE = new KeepAlive(Duration.ofSeconds(1), SseEvent.ALIVE);
   }
 
   /**
@@ -106,9 +106,9 @@ final class OpenStream {
    * Sends the events of the queue until the queue ends, or until the client loses its permission to
    * read them.
    */
-  void sendQueue(Silence silence) throws IOException, InterruptedException {
+  void sendQueue(KeepAlive keepAlive) throws IOException, InterruptedException {
     while (true) {
-      List<byte[]> events = queue.take(silence.after());
+      List<byte[]> events = queue.take(keepAlive.after());
       if (!permitted.getAsBoolean()) {
         return;
       }
@@ -120,7 +120,7 @@ final class OpenStream {
         write(SseEvent.of("end", end));
         return;
       } else {
-        write(silence.sign());
+        write(keepAlive.sign());
       }
     }
   }

@@ -48,7 +48,7 @@ record PagedStream(
   private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
   /** The cursor at which a stream begins, and the estimated size of its first page in bytes. */
-  record Start(@Nullable String place, int likelyBytes) {}
+  record Start(@Nullable String cursor, int likelyBytes) {}
 
   private record Encoded(EventMemory.Events events, int count, String next) {}
 
@@ -64,38 +64,38 @@ record PagedStream(
     boolean now = "now".equals(after);
     Page first =
         inTurn(after, now || after == null ? ByteBudget.BYTES : 0, () -> source.read(after, 1));
-    String place = now ? first.next() : after;
-    boolean atEnd = first.events().isEmpty() && first.next().equals(place);
-    return new Start(place, atEnd ? 0 : ByteBudget.BYTES);
+    String cursor = now ? first.next() : after;
+    boolean atEnd = first.events().isEmpty() && first.next().equals(cursor);
+    return new Start(cursor, atEnd ? 0 : ByteBudget.BYTES);
   }
 
   /** Sends all events after the start cursor until the stream ends. */
   void send(OpenStream stream, Start start) throws IOException, InterruptedException {
-    String place = start.place();
+    String cursor = start.cursor();
     int lastBytes = start.likelyBytes();
-    OpenStream.Silence silence = OpenStream.Silence.OF_PROGRAM;
-    Deadline sign = Deadline.in(silence.after());
-    if (place != null) {
+    OpenStream.KeepAlive keepAlive = OpenStream.KeepAlive.OF_PROGRAM;
+    Deadline nextKeepAlive = Deadline.in(keepAlive.after());
+    if (cursor != null) {
       // Send an id without an event. If the client loses the connection before the first event, it
       // then resumes from this cursor.
-      stream.write(("id: " + place + "\n\n").getBytes(UTF_8));
+      stream.write(("id: " + cursor + "\n\n").getBytes(UTF_8));
     }
     while (stream.queue().ended() == null && stream.isPermitted()) {
-      Encoded page = next(stream, place, lastBytes);
+      Encoded page = next(stream, cursor, lastBytes);
       // An empty page does not always mean that the client is up to date. If the cursor has
       // advanced, more events may follow.
-      boolean moved = page != null && (page.count() > 0 || !page.next().equals(place));
+      boolean moved = page != null && (page.count() > 0 || !page.next().equals(cursor));
       if (page != null) {
         stream.write(page.events());
-        place = page.next();
+        cursor = page.next();
         lastBytes = page.events().encoded().length;
       }
       if (!moved) {
         stream.queue().gather(INTERVAL);
       }
-      if (sign.passed()) {
-        stream.write(silence.sign());
-        sign = Deadline.in(silence.after());
+      if (nextKeepAlive.passed()) {
+        stream.write(keepAlive.sign());
+        nextKeepAlive = Deadline.in(keepAlive.after());
       }
     }
     EventQueue.End end = stream.queue().ended();

@@ -70,13 +70,13 @@ final class StreamRequest {
    * event. As in {@link #position}, the header {@code Last-Event-ID} overrides the parameter {@code
    * after}.
    */
-  static @Nullable String place(ServerRequest request) {
+  static @Nullable String cursor(ServerRequest request) {
     RequestParameters.allowOnly(request, "after", "view");
     String id = lastEventId(request);
-    String place = id != null ? id : RequestParameters.text(request, "after");
-    return place == null
+    String cursor = id != null ? id : RequestParameters.text(request, "after");
+    return cursor == null
         ? null
-        : InputLimits.checkText("the id of an event", place, InputLimits.MAX_LABEL);
+        : InputLimits.checkText("the id of an event", cursor, InputLimits.MAX_LABEL);
   }
 
   /** Returns the topics in the parameter {@code topics}, or all topics if it is absent. */

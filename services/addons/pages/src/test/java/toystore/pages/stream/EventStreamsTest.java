@@ -148,7 +148,7 @@ class EventStreamsTest {
     stream.queue().end(EventQueue.End.STOPPING);
 
     new EarlierOrders(store, OrderView.PLAIN, memory, () -> {}).sendUntil(stream, 9, 14);
-    stream.sendQueue(OpenStream.Silence.OF_PROGRAM);
+    stream.sendQueue(OpenStream.KeepAlive.OF_PROGRAM);
 
     assertThat(sent.toString(StandardCharsets.UTF_8))
         .startsWith("event: end")

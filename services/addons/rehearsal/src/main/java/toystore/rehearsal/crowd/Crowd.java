@@ -50,7 +50,7 @@ public final class Crowd {
 
   /** Pauses and stops the simulated buyers. */
   @FunctionalInterface
-  public interface Turns {
+  public interface Pacer {
     /**
      * Blocks until the buyer with this zero-based index may continue, and returns true. Returns
      * false if the buyer must stop.
@@ -83,10 +83,10 @@ public final class Crowd {
 
   /**
    * Adds the products of the sale, and retries until the store is ready. Returns true on success,
-   * and false if {@link Turns#await} tells the buyers to stop first.
+   * and false if {@link Pacer#await} tells the buyers to stop first.
    */
-  public boolean addProducts(Turns turns) throws InterruptedException {
-    while (turns.await(0)) {
+  public boolean addProducts(Pacer pacer) throws InterruptedException {
+    while (pacer.await(0)) {
       try (HttpConnection connection = new HttpConnection(address, CONNECT_MS)) {
         if (post(connection, ApiPaths.PRODUCT_CHANGES, STOCK, "stock").ok()) {
           return true;
@@ -100,16 +100,16 @@ public final class Crowd {
   }
 
   /**
-   * Runs the buyers concurrently until {@link Turns#await} tells them to stop.
+   * Runs the buyers concurrently until {@link Pacer#await} tells them to stop.
    *
    * @param pause the average pause between two simulated visits on one connection
    */
-  public void buy(int buyers, Duration pause, Turns turns) throws InterruptedException {
+  public void buy(int buyers, Duration pause, Pacer pacer) throws InterruptedException {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       var _ =
           threads.invokeAll(
               IntStream.range(0, buyers)
-                  .<Callable<Boolean>>mapToObj(buyer -> () -> visit(buyer, pause, turns))
+                  .<Callable<Boolean>>mapToObj(buyer -> () -> visit(buyer, pause, pacer))
                   .toList());
     }
   }
@@ -119,10 +119,10 @@ public final class Crowd {
     return answers.sum();
   }
 
-  private boolean visit(int buyer, Duration pause, Turns turns) throws InterruptedException {
-    while (turns.await(buyer)) {
+  private boolean visit(int buyer, Duration pause, Pacer pacer) throws InterruptedException {
+    while (pacer.await(buyer)) {
       try (HttpConnection connection = connect()) {
-        for (int i = 0; i < VISITS_PER_CONNECTION && turns.await(buyer); i++) {
+        for (int i = 0; i < VISITS_PER_CONNECTION && pacer.await(buyer); i++) {
           act(connection);
           Thread.sleep(ThreadLocalRandom.current().nextLong(2 * pause.toMillis() + 1));
         }

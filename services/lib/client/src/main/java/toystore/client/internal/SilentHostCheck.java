@@ -24,7 +24,7 @@ final class SilentHostCheck {
    * The time after one host was found silent during which no other host is reported as silent. All
    * hosts may merely be slow, and the client must not abandon each of them in turn.
    */
-  private static final Duration TRUCE = Duration.ofSeconds(10);
+  private static final Duration GRACE_PERIOD = Duration.ofSeconds(10);
 
   private record Probe(URI page, long begunNanos, CompletableFuture<Boolean> silent) {}
 
@@ -46,7 +46,7 @@ final class SilentHostCheck {
         if (age.compareTo(PROBE_LIMIT) < 0) {
           return last.silent();
         }
-      } else if (age.compareTo(TRUCE) < 0 && last.silent().getNow(true)) {
+      } else if (age.compareTo(GRACE_PERIOD) < 0 && last.silent().getNow(true)) {
         return CompletableFuture.completedFuture(false);
       }
     }

@@ -201,7 +201,7 @@ public final class CatalogCalls {
    * Asks the catalog leader for its current count of edits. The answer may be slightly stale, so
    * the leader does not confirm its leadership with a read barrier first.
    */
-  public static final Call<Nothing, CatalogEdits.Mark> GLANCE_AT_EDITS =
+  public static final Call<Nothing, CatalogEdits.Mark> UNCONFIRMED_EDIT_MARK =
       Call.get("/edits?glance", json(CatalogEdits.Mark.class), LEADER_ONLY);
 
   /**

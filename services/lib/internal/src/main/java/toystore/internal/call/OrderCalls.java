@@ -167,7 +167,7 @@ public final class OrderCalls {
    * Like {@link #HEAD}, but the answer may be slightly stale, so the leader does not confirm its
    * leadership with a read barrier first.
    */
-  public static final Call<Nothing, OrderHead> GLANCE_AT_HEAD = HEAD.at("/head?glance");
+  public static final Call<Nothing, OrderHead> UNCONFIRMED_HEAD = HEAD.at("/head?glance");
 
   /**
    * Asks the order leader to commit a fence: an entry of the Raft log at which the replicas are

@@ -123,14 +123,14 @@ public final class ReportParameters {
             400,
             "zone must be the name of an IANA time zone, such as Europe/Berlin or UTC",
             text,
-            meant(text, known)));
+            suggestedZone(text, known)));
   }
 
   /**
    * Returns the known zone name that the user probably meant. Returns null if no name is similar,
    * or if the similar names belong to zones with different rules.
    */
-  private static @Nullable String meant(String text, Set<String> known) {
+  private static @Nullable String suggestedZone(String text, Set<String> known) {
     int edits = LONG_CITY.matcher(text).matches() ? 1 : 0;
     List<String> similar =
         known.stream()

@@ -32,12 +32,12 @@ public record RehearsalState(
     GIVEN_UP;
 
     /** Returns whether the throwaway store exists in this phase. */
-    public boolean hasCopies() {
+    public boolean hasThrowawayStore() {
       return this == RUNNING || this == PAUSED;
     }
 
     public boolean isUnderWay() {
-      return this == WAITING || hasCopies();
+      return this == WAITING || hasThrowawayStore();
     }
   }
 

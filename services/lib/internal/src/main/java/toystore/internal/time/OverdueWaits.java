@@ -42,7 +42,7 @@ final class OverdueWaits {
       throws InterruptedException, ExecutionException, TimeoutException {
     Wait<T> wait = new Wait<>(deadline, future.copy());
     WAITS.add(wait);
-    wait.announce();
+    wait.updateEarliest();
     if (parked) {
       LockSupport.unpark(THREAD);
     }
@@ -71,7 +71,7 @@ final class OverdueWaits {
       this.future = future;
     }
 
-    void announce() {
+    void updateEarliest() {
       long end = deadline.nanoTime() - ORIGIN;
       if (end < EARLIEST.get()) {
         EARLIEST.accumulateAndGet(end, Math::min);
@@ -82,7 +82,7 @@ final class OverdueWaits {
       if (deadline.nanoTime() - nowNanos <= 0) {
         future.completeExceptionally(new DeadlinePassed());
       } else {
-        announce();
+        updateEarliest();
       }
     }
   }

@@ -38,7 +38,7 @@ public final class AccessControl {
    * How long a request waits for the front end to get the current tokens from the order leader.
    * This is enough for a front end that has just started, or has just found the leader again.
    */
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
+  private static final Duration TOKEN_WAIT = Duration.ofSeconds(2);
 
   private final boolean encrypted;
 
@@ -156,7 +156,7 @@ public final class AccessControl {
   }
 
   private static void requireCurrent(TokenRegistry registry) throws InterruptedException {
-    if (!registry.isCurrent() && !registry.awaitCurrent(PATIENCE)) {
+    if (!registry.isCurrent() && !registry.awaitCurrent(TOKEN_WAIT)) {
       throw ApiException.unavailable(
           "this front end cannot check access tokens, because it does not reach the order leader; the request had no effect");
     }

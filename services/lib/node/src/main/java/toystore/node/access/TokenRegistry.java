@@ -48,8 +48,8 @@ public final class TokenRegistry {
 
   // The lock of this object guards the other fields.
   private String tag = "";
-  private List<StoredToken> ofLog = List.of();
-  private List<StoredToken> ofFile = List.of();
+  private List<StoredToken> loggedTokens = List.of();
+  private List<StoredToken> fileTokens = List.of();
   private List<TokenChange> changes = List.of();
   private final Set<UUID> delivered = new HashSet<>();
   private List<FileTime> changeTimes = List.of();
@@ -101,7 +101,7 @@ public final class TokenRegistry {
   public synchronized TokenMessages.Poll poll(String frontEnd) {
     useChangedFiles();
     return new TokenMessages.Poll(
-        frontEnd, tag, tag.isEmpty() && problem.isEmpty() ? ofFile : null, undelivered());
+        frontEnd, tag, tag.isEmpty() && problem.isEmpty() ? fileTokens : null, undelivered());
   }
 
   /**
@@ -119,7 +119,7 @@ public final class TokenRegistry {
       poll.changes().forEach(change -> delivered.add(change.id()));
     }
     List<StoredToken> tokens = answer.tokens();
-    ofLog = tokens == null ? ofLog : tokens;
+    loggedTokens = tokens == null ? loggedTokens : tokens;
     if (!tag.equals(poll.tag()) || !poll.changes().isEmpty()) {
       publish();
     }
@@ -141,7 +141,7 @@ public final class TokenRegistry {
    */
   private void publish() {
     Map<String, AccessToken> tokens = new HashMap<>();
-    (tag.isEmpty() ? ofFile : ofLog)
+    (tag.isEmpty() ? fileTokens : loggedTokens)
         .forEach(token -> tokens.put(token.hash(), LoggedTokens.token(token)));
     if (!tag.isEmpty()) {
       for (TokenChange change : undelivered()) {
@@ -168,7 +168,7 @@ public final class TokenRegistry {
     if (!times.equals(changeTimes)) {
       try {
         changes = file.changes().stream().map(LoggedTokens::change).toList();
-        ofFile = file.read().stream().map(LoggedTokens::stored).toList();
+        fileTokens = file.read().stream().map(LoggedTokens::stored).toList();
         changeTimes = times;
         problem = "";
       } catch (FileSystemException e) {
@@ -180,7 +180,7 @@ public final class TokenRegistry {
         // A file is damaged, so drop the tokens of this host's token file. A revoked token must not
         // stay valid only because another line is damaged.
         warn("the access tokens in this host's files are not used: " + e.getMessage());
-        ofFile = List.of();
+        fileTokens = List.of();
         changeTimes = times;
       }
       publish();

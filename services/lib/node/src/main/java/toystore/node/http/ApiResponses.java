@@ -19,8 +19,8 @@ import toystore.internal.http.ApiProblem;
 import toystore.internal.http.Data;
 import toystore.node.failure.ErrorResponses;
 import toystore.node.failure.OverloadedException;
+import toystore.node.overload.ConnectionState;
 import toystore.node.overload.MemoryBudget;
-import toystore.node.overload.Visit;
 
 /** Sends responses in the format of the API. */
 public final class ApiResponses {
@@ -146,7 +146,7 @@ public final class ApiResponses {
   }
 
   private static void closeIfCrowded(ServerResponse response) {
-    if (Visit.current().shouldMakeRoom()) {
+    if (ConnectionState.current().shouldMakeRoom()) {
       response.header(HeaderValues.CONNECTION_CLOSE);
     }
   }

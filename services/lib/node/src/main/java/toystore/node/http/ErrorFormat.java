@@ -71,7 +71,7 @@ final class ErrorFormat {
     } else if (problem.code() == 503 || problem.code() == 429) {
       response.setIfAbsent(RETRY_SOON);
     }
-    if (ListField.names(request, HeaderNames.ACCEPT, PROBLEM_JSON)) {
+    if (ListField.lists(request, HeaderNames.ACCEPT, PROBLEM_JSON)) {
       response.set(PROBLEM);
       String title = Status.create(problem.code()).reasonPhrase();
       return Json.toJson(new ApiProblem.Details(problem, title, id));

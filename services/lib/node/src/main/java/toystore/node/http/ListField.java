@@ -22,7 +22,7 @@ public final class ListField {
    * Returns whether a header such as {@code Accept: text/html, application/json;q=0.5} lists the
    * given element with a weight ({@code q}) above 0.
    */
-  public static boolean names(Headers headers, HeaderName name, String element) {
+  public static boolean lists(Headers headers, HeaderName name, String element) {
     return headers.contains(name)
         && elements(headers, name)
             .map(value -> value.replace(" ", "").split(";", 2))

@@ -18,7 +18,7 @@ import toystore.internal.codec.Json;
  * @param view converts an item to the object that is written as JSON
  */
 record LongList<T>(List<T> items, Function<T, ?> view) {
-  private static final int ITEMS_PER_TURN = 1_000;
+  private static final int ITEMS_PER_YIELD = 1_000;
 
   private static final class ByteCount extends OutputStream {
     long bytes;
@@ -60,7 +60,7 @@ record LongList<T>(List<T> items, Function<T, ?> view) {
       int count = 0;
       for (T item : items) {
         writer.writeValue(out, view.apply(item));
-        if (++count % ITEMS_PER_TURN == 0) {
+        if (++count % ITEMS_PER_YIELD == 0) {
           Thread.yield();
         }
       }

@@ -35,8 +35,8 @@ import toystore.node.access.TokenRegistry;
 import toystore.node.failure.ErrorResponses;
 import toystore.node.failure.MisdirectedException;
 import toystore.node.failure.OverloadedException;
+import toystore.node.overload.ConnectionState;
 import toystore.node.overload.Entrance;
-import toystore.node.overload.Visit;
 import toystore.node.requestlog.RequestLog;
 import toystore.node.rpc.CallHandler;
 import toystore.node.rpc.CallServer;
@@ -128,7 +128,7 @@ public final class NodeRoutes {
    * Sets the {@link Entrance}, which limits how many new purchases and checkouts this listener
    * processes at a time.
    */
-  public NodeRoutes enterBy(Entrance sales) {
+  public NodeRoutes limitSalesWith(Entrance sales) {
     entrance = sales;
     return this;
   }
@@ -137,7 +137,7 @@ public final class NodeRoutes {
    * Sets the filter that tracks the requests of this listener. A rehearsal, which is a simulated
    * sale that warms up the JVM, pauses while real requests are served.
    */
-  public void noteIn(RealRequests requests) {
+  public void trackRequestsWith(RealRequests requests) {
     realRequests = requests;
   }
 
@@ -156,8 +156,8 @@ public final class NodeRoutes {
    * Registers a path that another listener serves. The 404 response for this path then tells the
    * client where to find it.
    */
-  void pointTo(String path, String place) {
-    misplaced.put(path, path + " is on " + place);
+  void pointTo(String path, String location) {
+    misplaced.put(path, path + " is on " + location);
   }
 
   Entrance entrance() {
@@ -376,7 +376,7 @@ public final class NodeRoutes {
     response.headers().clear();
     response.header(ErrorFormat.ID, id);
     if (error instanceof OverloadedException || problem.code() == 429) {
-      holdBack(Visit.current().refuse());
+      holdBack(ConnectionState.current().refuse());
     }
     if (problem.code() == 401) {
       // Helidon writes each value as a header line of its own. This matters, because Chromium

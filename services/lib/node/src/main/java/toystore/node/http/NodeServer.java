@@ -69,7 +69,7 @@ public final class NodeServer implements AutoCloseable {
    * When a front end has reached its limit of connections, it may close a connection whose client
    * has been silent for this time, to make room for a new connection.
    */
-  private static final Duration PATIENCE_WHEN_FULL = Duration.ofSeconds(1);
+  private static final Duration MAX_IDLE_WHEN_FULL = Duration.ofSeconds(1);
 
   /**
    * The length of the kernel's queue of connections that have not been accepted yet. It is large,
@@ -148,7 +148,7 @@ public final class NodeServer implements AutoCloseable {
     LimitedConnections connections =
         new LimitedConnections(
             maxConnections,
-            openToClients ? PATIENCE_WHEN_FULL : Duration.ZERO,
+            openToClients ? MAX_IDLE_WHEN_FULL : Duration.ZERO,
             routes.entrance(),
             new MessageConnectionSelector(http, routes.calls()));
     HttpRouting.Builder api = HttpRouting.builder();

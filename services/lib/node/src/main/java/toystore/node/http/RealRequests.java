@@ -29,16 +29,16 @@ public final class RealRequests implements Filter {
    * How long {@link #arePresent} stays true after a request has ended. This is longer than the
    * interval at which a rehearsal checks, so that the rehearsal misses no request.
    */
-  static final Duration AFTERMATH = Duration.ofMillis(250);
+  static final Duration ACTIVE_AFTER_REQUEST = Duration.ofMillis(250);
 
-  static final Set<String> OF_WATCHERS = Set.of(ApiPaths.STATUS, ApiPaths.CLUSTER);
+  static final Set<String> STATUS_PATHS = Set.of(ApiPaths.STATUS, ApiPaths.CLUSTER);
 
   /**
    * The paths of a replica that are read to make backups and archives and to compare data. These
    * are the only reads that are tracked at a replica, because all other reads come from other
    * nodes.
    */
-  private static final Set<String> OF_OPERATORS =
+  private static final Set<String> OPERATOR_READ_PATHS =
       Set.of(
           OrderCalls.LOG.path(),
           OrderCalls.JOURNAL.path(),
@@ -65,7 +65,7 @@ public final class RealRequests implements Filter {
   }
 
   void serve(Method method, String path, Runnable answer) {
-    if (!counts(method, path)) {
+    if (!isTracked(method, path)) {
       answer.run();
     } else if (path.startsWith(ApiPaths.STREAMS)) {
       // Track only the beginning of a stream. A stream stays open for hours, and costs almost
@@ -83,14 +83,14 @@ public final class RealRequests implements Filter {
     }
   }
 
-  private boolean counts(Method method, String path) {
+  private boolean isTracked(Method method, String path) {
     return role == Role.FRONTEND
-        ? !OF_WATCHERS.contains(path)
-        : method.equals(Method.POST) || OF_OPERATORS.contains(path);
+        ? !STATUS_PATHS.contains(path)
+        : method.equals(Method.POST) || OPERATOR_READ_PATHS.contains(path);
   }
 
   private void touch() {
-    quietFrom = clock.getAsLong() + AFTERMATH.toNanos();
+    quietFrom = clock.getAsLong() + ACTIVE_AFTER_REQUEST.toNanos();
   }
 
   /** Whether a request is in progress, or has just ended. */

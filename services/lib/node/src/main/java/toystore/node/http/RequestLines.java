@@ -49,7 +49,7 @@ final class RequestLines implements Filter {
   public void filter(FilterChain chain, RoutingRequest request, RoutingResponse response) {
     // Do not log requests for the status. Nodes, toyctl and the console poll these paths, and their
     // lines would far outnumber those of clients.
-    if (!RealRequests.OF_WATCHERS.contains(request.prologue().uriPath().rawPath())) {
+    if (!RealRequests.STATUS_PATHS.contains(request.prologue().uriPath().rawPath())) {
       long begun = System.nanoTime();
       response.whenSent(() -> log.write(() -> line(request, response, System.nanoTime() - begun)));
     }

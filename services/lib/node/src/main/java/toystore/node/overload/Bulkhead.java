@@ -58,7 +58,7 @@ public final class Bulkhead {
    * @throws OverloadedException if the work gets no slot within 500 ms
    */
   public <T> T run(Callable<T> work) throws Exception {
-    return inTurn(UNKNOWN, Deadline.in(SHORT_WAIT), " at a time", work);
+    return runInSlot(UNKNOWN, Deadline.in(SHORT_WAIT), " at a time", work);
   }
 
   /**
@@ -67,27 +67,27 @@ public final class Bulkhead {
    * @throws OverloadedException if the work gets no slot before the deadline
    */
   public <T> T run(Cost cost, Deadline deadline, Callable<T> work) throws Exception {
-    return cost.bytes() <= CHEAP_BYTES ? work.call() : inTurn(cost, deadline, " wait", work);
+    return cost.bytes() <= CHEAP_BYTES ? work.call() : runInSlot(cost, deadline, " wait", work);
   }
 
-  private <T> T inTurn(Cost cost, Deadline deadline, String refusal, Callable<T> work)
+  private <T> T runInSlot(Cost cost, Deadline deadline, String refusal, Callable<T> work)
       throws Exception {
-    CompletableFuture<Boolean> turn = new CompletableFuture<>();
-    enter(turn, cost);
+    CompletableFuture<Boolean> slot = new CompletableFuture<>();
+    enter(slot, cost);
     try {
       try {
-        var _ = deadline.await(turn);
+        var _ = deadline.await(slot);
       } catch (TimeoutException _) {
         throw new OverloadedException("too many " + requests + refusal);
       }
       return work.call();
     } finally {
-      leave(turn);
+      leave(slot);
     }
   }
 
-  private synchronized void enter(CompletableFuture<Boolean> turn, Cost cost) {
-    var _ = waiting.offer(turn, cost);
+  private synchronized void enter(CompletableFuture<Boolean> slot, Cost cost) {
+    var _ = waiting.offer(slot, cost);
     startNext();
   }
 
@@ -95,8 +95,8 @@ public final class Bulkhead {
    * Releases the slot if it was granted, and otherwise cancels the wait for it. A slot can have
    * been granted just after the wait for it timed out, so the state of the future decides.
    */
-  private synchronized void leave(CompletableFuture<Boolean> turn) {
-    if (!turn.complete(false)) {
+  private synchronized void leave(CompletableFuture<Boolean> slot) {
+    if (!slot.complete(false)) {
       free++;
       startNext();
     }
@@ -104,7 +104,7 @@ public final class Bulkhead {
 
   private void startNext() {
     CompletableFuture<Boolean> next =
-        free > 0 ? waiting.poll(turn -> !turn.isDone(), _ -> {}, _ -> true) : null;
+        free > 0 ? waiting.poll(slot -> !slot.isDone(), _ -> {}, _ -> true) : null;
     if (next != null) {
       free--;
       next.complete(true);

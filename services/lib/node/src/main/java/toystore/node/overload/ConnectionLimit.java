@@ -43,7 +43,7 @@ public final class ConnectionLimit {
    */
   public static int ofThisProcess(boolean encrypted) {
     long byHeap =
-        (HeapShare.ofClients() - HEAP_WITHOUT_CONNECTIONS)
+        (ClientHeap.bytes() - HEAP_WITHOUT_CONNECTIONS)
             / (encrypted ? HEAP_PER_ENCRYPTED_CONNECTION : HEAP_PER_CONNECTION);
     long byFiles =
         ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system

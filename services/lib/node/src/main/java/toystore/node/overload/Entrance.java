@@ -32,8 +32,8 @@ public final class Entrance {
   private static final long BUSY_NANOS = Duration.ofSeconds(3).toNanos();
 
   private final Set<String> paths;
-  private final int places;
-  private final Duration patience;
+  private final int slots;
+  private final Duration maxWait;
   final LongSupplier clock;
 
   // The lock of this object guards the other fields.
@@ -48,14 +48,14 @@ public final class Entrance {
    * The longest queue in which the last sale would still get a slot in time, at the rate at which
    * sales were admitted in the last second.
    */
-  private long room;
+  private long maxWaiting;
 
   /**
    * Whether a wait has timed out since the queue was last empty. Only then are new sales refused
    * without waiting. Before that, the measured rate is a poor prediction, because a JVM that has
    * just started soon gets several times faster. Early refusals would only cost it CPU time.
    */
-  private boolean tooLong;
+  private boolean waitTimedOut;
 
   private long rateSince;
   private long admittedSince;
@@ -64,14 +64,14 @@ public final class Entrance {
    * Creates an entrance with all slots free.
    *
    * @param paths the paths at which a POST begins a sale
-   * @param places the maximum number of sales in progress
-   * @param patience the longest wait for a slot
+   * @param slots the maximum number of sales in progress
+   * @param maxWait the longest wait for a slot
    * @param clock a monotonic clock in nanoseconds
    */
-  public Entrance(Set<String> paths, int places, Duration patience, LongSupplier clock) {
+  public Entrance(Set<String> paths, int slots, Duration maxWait, LongSupplier clock) {
     this.paths = Set.copyOf(paths);
-    this.places = places;
-    this.patience = patience;
+    this.slots = slots;
+    this.maxWait = maxWait;
     this.clock = clock;
     this.busyUntil = clock.getAsLong();
   }
@@ -93,13 +93,13 @@ public final class Entrance {
    * caller must call {@link #leave} later.
    */
   boolean enter() throws InterruptedException {
-    CompletableFuture<Boolean> place = ask();
+    CompletableFuture<Boolean> slot = requestSlot();
     try {
-      return Deadline.in(patience).await(place);
+      return Deadline.in(maxWait).await(slot);
     } catch (TimeoutException | ExecutionException _) {
-      return withdraw(place);
+      return withdraw(slot);
     } catch (InterruptedException e) {
-      if (withdraw(place)) {
+      if (withdraw(slot)) {
         leave();
       }
       throw e;
@@ -110,37 +110,37 @@ public final class Entrance {
    * Requests a slot. The future completes with true when the slot is granted. It is false at once
    * if an earlier wait has timed out and the queue is still too long.
    */
-  synchronized CompletableFuture<Boolean> ask() {
+  synchronized CompletableFuture<Boolean> requestSlot() {
     long now = clock.getAsLong();
 
-    if (inside >= places / 2) {
+    if (inside >= slots / 2) {
       if (now - busyUntil >= 0) {
         rushBegins.run();
       }
       busyUntil = now + BUSY_NANOS;
     }
-    if (inside < places) {
+    if (inside < slots) {
       inside++;
       return CompletableFuture.completedFuture(true);
     }
-    tooLong &= !waiting.isEmpty();
+    waitTimedOut &= !waiting.isEmpty();
     if (waiting.isEmpty() || now - rateSince >= RATE_NANOS) {
-      room =
+      maxWaiting =
           waiting.isEmpty()
               ? Long.MAX_VALUE
-              : admittedSince * patience.toNanos() / (now - rateSince);
+              : admittedSince * maxWait.toNanos() / (now - rateSince);
       rateSince = now;
       admittedSince = 0;
     }
     // Never refuse while the queue is shorter than the number of slots. A stall of a second, as in
     // an election, lowers the measured rate, but is no reason to refuse sales if few are waiting.
-    if (tooLong && waiting.size() >= Math.max(room, places)) {
+    if (waitTimedOut && waiting.size() >= Math.max(maxWaiting, slots)) {
       refusals++;
       return CompletableFuture.completedFuture(false);
     }
-    CompletableFuture<Boolean> place = new CompletableFuture<>();
-    waiting.add(place);
-    return place;
+    CompletableFuture<Boolean> slot = new CompletableFuture<>();
+    waiting.add(slot);
+    return slot;
   }
 
   /**
@@ -148,10 +148,10 @@ public final class Entrance {
    * granted a slot just before it could be removed; the caller then holds that slot.
    */
   @SuppressWarnings("CollectionUndefinedEquality") // each wait has a future of its own
-  synchronized boolean withdraw(CompletableFuture<Boolean> place) {
-    boolean waited = waiting.remove(place);
+  synchronized boolean withdraw(CompletableFuture<Boolean> slot) {
+    boolean waited = waiting.remove(slot);
     refusals += waited ? 1 : 0;
-    tooLong |= waited;
+    waitTimedOut |= waited;
     return !waited;
   }
 

@@ -48,13 +48,13 @@ public final class FairQueue<T> {
       return served + first().bytes();
     }
 
-    void removeFirst(boolean endsTurn) {
+    void removeFirst(boolean rotateSubject) {
       Map.Entry<Object, Queue<Waiting<T>>> subject = bySubject.firstEntry();
       subject.getValue().remove();
       size--;
       if (subject.getValue().isEmpty()) {
         bySubject.remove(subject.getKey());
-      } else if (endsTurn) {
+      } else if (rotateSubject) {
         bySubject.putLast(subject.getKey(), subject.getValue());
       }
     }

@@ -30,15 +30,15 @@ public final class LimitedConnections implements ServerConnectionSelector {
    * The factor by which a connection from another node may stay idle longer than that of a client
    * before it is closed. A node that had to reconnect would queue behind all waiting clients.
    */
-  private static final int PATIENCE_WITH_NODES = 30;
+  private static final int NODE_IDLE_FACTOR = 30;
 
   /**
    * The total capacity of the listeners that share a limit, as an arbitrary large number. Each open
    * connection uses its weight, which is this number divided by the limit of its listener.
    */
-  private static final long ROOM = 1L << 50;
+  private static final long CAPACITY = 1L << 50;
 
-  private final long share;
+  private final long weight;
   private final AtomicLong taken;
   private final long patienceNanos;
   private final Entrance entrance;
@@ -57,7 +57,7 @@ public final class LimitedConnections implements ServerConnectionSelector {
       int limit, Duration patience, Entrance entrance, ServerConnectionSelector selector) {
     this.patienceNanos = patience.toNanos();
     this.entrance = entrance;
-    this.share = Math.ceilDiv(ROOM, limit);
+    this.weight = Math.ceilDiv(CAPACITY, limit);
     this.selector = selector;
     this.taken = new AtomicLong();
     this.newcomers = new AtomicInteger();
@@ -75,7 +75,7 @@ public final class LimitedConnections implements ServerConnectionSelector {
       LimitedConnections first, int limit, ServerConnectionSelector selector) {
     this.patienceNanos = first.patienceNanos;
     this.entrance = first.entrance;
-    this.share = Math.ceilDiv(ROOM, limit);
+    this.weight = Math.ceilDiv(CAPACITY, limit);
     this.selector = selector;
     this.taken = first.taken;
     this.newcomers = first.newcomers;
@@ -111,7 +111,7 @@ public final class LimitedConnections implements ServerConnectionSelector {
     // Admit the connection as soon as any capacity is free, even less than its weight. Otherwise,
     // connections with a low weight would always take the freed capacity before a connection with a
     // high weight fits.
-    while (taken.get() >= ROOM) {
+    while (taken.get() >= CAPACITY) {
       if (!closeLongestWait()) {
         newcomers.incrementAndGet();
         try {
@@ -138,7 +138,7 @@ public final class LimitedConnections implements ServerConnectionSelector {
       }
     }
     if (longest != null
-        && longest.giveUpRoom()
+        && longest.releaseCapacity()
         && longest.connection instanceof EndableWait slowest) {
       slowest.endWait();
     }
@@ -148,7 +148,7 @@ public final class LimitedConnections implements ServerConnectionSelector {
   private final class LimitedConnection implements ServerConnection, InterruptableTask<Void> {
     private final ServerConnection connection;
 
-    private final Visit visit = new Visit(entrance, () -> newcomers.get() > 0);
+    private final ConnectionState state = new ConnectionState(entrance, () -> newcomers.get() > 0);
 
     LimitedConnection(ServerConnection connection) {
       this.connection = connection;
@@ -156,34 +156,34 @@ public final class LimitedConnections implements ServerConnectionSelector {
 
     long overdueNanos() {
       boolean ofNode = connection instanceof EndableWait wait && wait.carriesMessages();
-      return visit.clientsPart(idleTime().toNanos())
-          - (ofNode ? PATIENCE_WITH_NODES : 1) * patienceNanos;
+      return state.clientsPart(idleTime().toNanos())
+          - (ofNode ? NODE_IDLE_FACTOR : 1) * patienceNanos;
     }
 
     @Override
     public void handle(Limit requests) throws InterruptedException {
       makeRoom();
-      taken.addAndGet(share);
+      taken.addAndGet(weight);
       open.add(this);
       try {
         var _ =
-            ScopedValue.where(Visit.CURRENT, visit)
+            ScopedValue.where(ConnectionState.CURRENT, state)
                 .call(() -> {
                   connection.handle(requests);
-                  return visit;
+                  return state;
                 });
       } finally {
-        var _ = giveUpRoom();
+        var _ = releaseCapacity();
       }
     }
 
     /**
      * Releases the capacity that this connection uses. Returns false if it was already released.
      */
-    boolean giveUpRoom() {
+    boolean releaseCapacity() {
       boolean wasOpen = open.remove(this);
       if (wasOpen) {
-        taken.addAndGet(-share);
+        taken.addAndGet(-weight);
       }
       return wasOpen;
     }

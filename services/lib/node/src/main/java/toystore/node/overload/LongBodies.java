@@ -9,7 +9,7 @@ import toystore.internal.time.Deadline;
  * bodies wait in a {@link Bulkhead}.
  */
 public final class LongBodies {
-  private final Bulkhead turns = new Bulkhead("long bodies");
+  private final Bulkhead bulkhead = new Bulkhead("long bodies");
   private final Duration maxWait;
 
   public LongBodies(Duration maxWait) {
@@ -23,10 +23,10 @@ public final class LongBodies {
    *
    * @param weight the cost of the work, as a multiple of the cost of parsing the body
    */
-  public <T> T inTurn(byte[] body, int weight, Callable<T> work) throws Exception {
+  public <T> T runLimited(byte[] body, int weight, Callable<T> work) throws Exception {
     return MemoryBudget.RECEIVING.during(
         body.length,
         "too many long bodies wait",
-        () -> turns.run(new Cost("", weight * body.length), Deadline.in(maxWait), work));
+        () -> bulkhead.run(new Cost("", weight * body.length), Deadline.in(maxWait), work));
   }
 }

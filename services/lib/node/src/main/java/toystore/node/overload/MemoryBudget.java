@@ -32,7 +32,7 @@ public final class MemoryBudget {
    * the front end cannot use up the memory for the replicas' messages.
    */
   public static final MemoryBudget MESSAGES =
-      ofMessages(Runtime.getRuntime().maxMemory() - HeapShare.ofClients());
+      ofMessages(Runtime.getRuntime().maxMemory() - ClientHeap.bytes());
 
   /** For answers to clients. */
   public static final MemoryBudget SENDING = new MemoryBudget();
@@ -41,7 +41,7 @@ public final class MemoryBudget {
   private long used;
 
   public MemoryBudget() {
-    this(HeapShare.ofClients() / HEAP_PART);
+    this(ClientHeap.bytes() / HEAP_PART);
   }
 
   MemoryBudget(long maxBytes) {

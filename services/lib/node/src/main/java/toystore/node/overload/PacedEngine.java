@@ -56,13 +56,13 @@ public final class PacedEngine extends SSLEngine {
   private static final int FIRST_BYTES = 4 << 10;
 
   private final SSLEngine engine;
-  private final Executor turns;
+  private final Executor executor;
 
   private boolean wrote;
 
-  public PacedEngine(SSLEngine engine, Executor turns) {
+  public PacedEngine(SSLEngine engine, Executor executor) {
     this.engine = engine;
-    this.turns = turns;
+    this.executor = executor;
   }
 
   @Override
@@ -70,7 +70,7 @@ public final class PacedEngine extends SSLEngine {
       throws SSLException {
     SSLEngineResult result =
         hasHello(from)
-            ? inTurn(() -> engine.unwrap(from, to, offset, length))
+            ? runOnExecutor(() -> engine.unwrap(from, to, offset, length))
             : engine.unwrap(from, to, offset, length);
     if (result.getStatus() == SSLEngineResult.Status.BUFFER_UNDERFLOW
         && from.remaining() >= MAX_RECORD) {
@@ -95,8 +95,8 @@ public final class PacedEngine extends SSLEngine {
    * result. Both are needed there: Conscrypt does the expensive computation during the read, and
    * the JDK's TLS does it in the delegated tasks.
    */
-  private SSLEngineResult inTurn(Callable<SSLEngineResult> reading) throws SSLException {
-    FutureTask<SSLEngineResult> turn =
+  private SSLEngineResult runOnExecutor(Callable<SSLEngineResult> reading) throws SSLException {
+    FutureTask<SSLEngineResult> step =
         new FutureTask<>(() -> {
           SSLEngineResult result = reading.call();
           for (Runnable task; (task = engine.getDelegatedTask()) != null; ) {
@@ -104,13 +104,13 @@ public final class PacedEngine extends SSLEngine {
           }
           return result;
         });
-    turns.execute(turn);
+    executor.execute(step);
     try {
-      return Visit.current().await(turn);
+      return ConnectionState.current().await(step);
     } catch (ExecutionException e) {
       throw new SSLException("the handshake failed", e.getCause());
     } catch (InterruptedException e) {
-      turn.cancel(false);
+      step.cancel(false);
       Thread.currentThread().interrupt();
       throw new SSLException("the connection was closed before its turn", e);
     }

@@ -37,16 +37,16 @@ final class BatchQueue<I, O> {
   private static final int BUSY_BATCH = 4;
 
   /**
-   * The largest factor by which slow batches lengthen the maximum delay. {@link #PATIENCE} can
-   * multiply the result further.
+   * The largest factor by which slow batches lengthen the maximum delay. {@link #LONG_WAIT_FACTOR}
+   * can multiply the result further.
    */
   private static final int MAX_STRETCH = 6;
 
   /**
-   * The factor by which {@link #bePatientIfSlow} lengthens both the maximum delay and the wait for
+   * The factor by which {@link #waitLongerIfSlow} lengthens both the maximum delay and the wait for
    * further items.
    */
-  private static final int PATIENCE = 3;
+  private static final int LONG_WAIT_FACTOR = 3;
 
   private final BatchLimit<I> limit;
   private final int lanes;
@@ -57,7 +57,7 @@ final class BatchQueue<I, O> {
   private int batchesInFlight;
   private int itemsInFlight;
   private long usualBatchNanos;
-  private boolean patient;
+  private boolean waitsLonger;
 
   /**
    * The number of items for which the next batch waits. The wait ends at {@link
@@ -118,12 +118,12 @@ final class BatchQueue<I, O> {
    * Records that the clients of a batch are about to get their answers. Most of them will soon
    * submit their next item. The next batch therefore waits until its size is three quarters of the
    * sum of the answered and the waiting items. It waits no longer than {@code waitNanos}, and no
-   * longer than the maximum delay. {@link #bePatientIfSlow} can raise both the size and the time.
+   * longer than the maximum delay. {@link #waitLongerIfSlow} can raise both the size and the time.
    */
   void expectMore(int answered, long nowNanos, long waitNanos) {
-    int sixteenths = patient ? 15 : 12;
+    int sixteenths = waitsLonger ? 15 : 12;
     expectedItems = answered >= BUSY_BATCH ? (answered + queue.size()) * sixteenths / 16 : 0;
-    long wantedNanos = Math.min(waitNanos, maxDelayNanos()) * (patient ? PATIENCE : 1);
+    long wantedNanos = Math.min(waitNanos, maxDelayNanos()) * (waitsLonger ? LONG_WAIT_FACTOR : 1);
     expectedUntilNanos = nowNanos + Math.min(wantedNanos, maxDelayNanos());
   }
 
@@ -138,15 +138,16 @@ final class BatchQueue<I, O> {
 
   /**
    * Switches to longer waits if the average batch takes more than 1.5 times the configured maximum
-   * delay, and otherwise switches back. With longer waits, the next batch waits {@link #PATIENCE}
-   * times as long, and for 15/16 of the expected items instead of three quarters.
+   * delay, and otherwise switches back. With longer waits, the next batch waits {@link
+   * #LONG_WAIT_FACTOR} times as long, and for 15/16 of the expected items instead of three
+   * quarters.
    */
-  void bePatientIfSlow() {
-    patient = 2 * usualBatchNanos > 3 * baseDelayNanos;
+  void waitLongerIfSlow() {
+    waitsLonger = 2 * usualBatchNanos > 3 * baseDelayNanos;
   }
 
   private long maxDelayNanos() {
-    return Math.max(usualBatchNanos * (patient ? PATIENCE : 1), baseDelayNanos);
+    return Math.max(usualBatchNanos * (waitsLonger ? LONG_WAIT_FACTOR : 1), baseDelayNanos);
   }
 
   /**
@@ -211,7 +212,7 @@ final class BatchQueue<I, O> {
       List<PendingItem<I, O>> unwanted) {
     while (batch.size() < items) {
       PendingItem<I, O> next =
-          queue.poll(waiting -> wanted.test(waiting.item()), unwanted::add, budget::admits);
+          queue.poll(waiting -> wanted.test(waiting.item()), unwanted::add, budget::tryAdd);
       if (next == null) {
         return;
       }

@@ -299,7 +299,7 @@ public final class Batcher<I, O> implements AutoCloseable {
     try {
       queue.batchTook(batchNanos);
       if (send.hasHighFixedCostIfSlow()) {
-        queue.bePatientIfSlow();
+        queue.waitLongerIfSlow();
       }
       queue.expectMore(answered, System.nanoTime(), waitNanos);
     } finally {

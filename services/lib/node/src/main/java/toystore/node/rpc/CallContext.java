@@ -110,8 +110,8 @@ public final class CallContext {
    * of a batch bypass the bulkhead, because they are cheap, and a front end has only a few batches
    * in flight.
    */
-  public <T> T inTurn(Bulkhead turns, Callable<T> work) throws Exception {
-    return batch ? work.call() : turns.run(work);
+  public <T> T runLimited(Bulkhead bulkhead, Callable<T> work) throws Exception {
+    return batch ? work.call() : bulkhead.run(work);
   }
 
   /** The certificate that this node has presented to a caller over HTTP, or null. */

@@ -33,17 +33,17 @@ public final class StampingCaller implements NodeCaller {
    * How long a reading of the leader's clock is used. The leader is then asked again, so that the
    * drift between its clock and the local clock stays small.
    */
-  private static final Duration TIME_LASTS = Duration.ofSeconds(10);
+  private static final Duration MAX_READING_AGE = Duration.ofSeconds(10);
 
   /**
    * The longest round trip for a precise reading of the leader's clock. A slower reading is too
    * imprecise for converting the arrival times of requests ({@link Arrivals}) to that clock.
    */
-  private static final Duration PROMPT = Duration.ofMillis(50);
+  private static final Duration MAX_ROUND_TRIP = Duration.ofMillis(50);
 
   /**
    * The margin that is added to each converted arrival time. It covers rounding, and the drift
-   * between the two clocks during {@link #TIME_LASTS}.
+   * between the two clocks during {@link #MAX_READING_AGE}.
    */
   private static final long DRIFT_MS = 10;
 
@@ -52,19 +52,20 @@ public final class StampingCaller implements NodeCaller {
    *
    * @param askedNanos the local time at which the request for the reading was sent
    * @param nanos the local time at which the answer arrived
-   * @param vague whether the answer was slow. If so, the leader is asked once more before arrival
-   *     times are converted
+   * @param imprecise whether the answer was slow. If so, the leader is asked once more before
+   *     arrival times are converted
    */
-  private record Heard(CallStamp.LeaderTime time, long askedNanos, long nanos, boolean vague) {
+  private record ClockReading(
+      CallStamp.LeaderTime time, long askedNanos, long nanos, boolean imprecise) {
     boolean lastsAt(long nowNanos) {
-      return nowNanos - nanos < TIME_LASTS.toNanos();
+      return nowNanos - nanos < MAX_READING_AGE.toNanos();
     }
   }
 
   private final NodeCaller caller;
   private final LongSupplier nanos;
   private final long id = new SecureRandom().nextLong();
-  private final Map<String, Heard> heardFrom = new ConcurrentHashMap<>();
+  private final Map<String, ClockReading> readings = new ConcurrentHashMap<>();
 
   // Guarded by this.
   private final Set<Long> awaited = new HashSet<>();
@@ -109,8 +110,8 @@ public final class StampingCaller implements NodeCaller {
     Arrivals arrivals = Arrivals.toSend();
     boolean asksAgain = false;
     while (!deadline.passed()) {
-      Heard heard = heardFrom.get(node);
-      if (heard == null || !heard.lastsAt(nanos.getAsLong())) {
+      ClockReading reading = readings.get(node);
+      if (reading == null || !reading.lastsAt(nanos.getAsLong())) {
         long askedNanos = nanos.getAsLong();
         NodeReply reply =
             caller.send(node + CallStamp.TERM_PATH, new byte[0], deadline.left(), silence);
@@ -118,23 +119,23 @@ public final class StampingCaller implements NodeCaller {
           return reply;
         }
         long nowNanos = nanos.getAsLong();
-        boolean vague = !asksAgain && nowNanos - askedNanos > PROMPT.toNanos();
-        heard = new Heard(time(reply), askedNanos, nowNanos, vague);
-        heardFrom.put(node, heard);
+        boolean imprecise = !asksAgain && nowNanos - askedNanos > MAX_ROUND_TRIP.toNanos();
+        reading = new ClockReading(time(reply), askedNanos, nowNanos, imprecise);
+        readings.put(node, reading);
       }
-      CallStamp.LeaderTime time = heard.time();
+      CallStamp.LeaderTime time = reading.time();
       String path = url.substring(node.length());
       byte[] content = body;
       if (!arrivals.byKey().isEmpty()) {
-        if (heard.vague() && !asksAgain) {
+        if (reading.imprecise() && !asksAgain) {
           asksAgain = true;
-          heardFrom.remove(node, heard);
+          readings.remove(node, reading);
           continue;
         }
         // Convert the arrival times to the leader's clock. The leader read its clock after
         // askedNanos, so a converted time is never too early, and no request seems older than it
         // is.
-        long askedNanos = heard.askedNanos();
+        long askedNanos = reading.askedNanos();
         path = Arrivals.PREFIX + path;
         content =
             arrivals.before(
@@ -142,20 +143,20 @@ public final class StampingCaller implements NodeCaller {
       }
       // Convert the deadline to the leader's clock. The leader read its clock before its answer
       // arrived here, so the converted deadline is never later than the real one.
-      long expiresMs = time.clockMs() + NANOSECONDS.toMillis(endNanos - heard.nanos());
-      CallStamp stamp = await(time.term(), expiresMs);
+      long expiresMs = time.clockMs() + NANOSECONDS.toMillis(endNanos - reading.nanos());
+      CallStamp stamp = nextStamp(time.term(), expiresMs);
       NodeReply reply;
       try {
         reply =
             caller.send(
                 node + CallStamp.PREFIX + path, stamp.before(content), deadline.left(), silence);
       } finally {
-        giveUp(stamp);
+        stopAwaiting(stamp);
       }
       if (reply.status() != CallStamp.OUTDATED) {
         return reply;
       }
-      heardFrom.remove(node, heard);
+      readings.remove(node, reading);
     }
     throw new SocketTimeoutException("no time is left for a call to " + url);
   }
@@ -167,13 +168,13 @@ public final class StampingCaller implements NodeCaller {
     return CallStamp.LeaderTime.read(ByteBuffer.wrap(reply.body()));
   }
 
-  private synchronized CallStamp await(long term, long expiresMs) {
+  private synchronized CallStamp nextStamp(long term, long expiresMs) {
     CallStamp stamp = new CallStamp(term, expiresMs, id, ++lastNumber, List.copyOf(awaited));
     awaited.add(stamp.number());
     return stamp;
   }
 
-  private synchronized void giveUp(CallStamp stamp) {
+  private synchronized void stopAwaiting(CallStamp stamp) {
     awaited.remove(stamp.number());
   }
 }

@@ -110,7 +110,7 @@ class ProxySocketTest {
     NodeRoutes routes =
         new NodeRoutes()
             .accept(tokens)
-            .enterBy(entrance)
+            .limitSalesWith(entrance)
             .get(Access.READ, "/me", this::describe)
             .post(Access.SELL, "/refunds", this::describe)
             .post("/changes", this::describe)

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import toystore.settings.Role;
 
 class RealRequestsTest {
-  private static final long AFTERMATH = RealRequests.AFTERMATH.toNanos();
+  private static final long AFTERMATH = RealRequests.ACTIVE_AFTER_REQUEST.toNanos();
 
   private final AtomicLong now = new AtomicLong(-5);
   private final RealRequests frontEnd = new RealRequests(Role.FRONTEND, now::get);

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import toystore.node.overload.ConnectionState;
 import toystore.node.overload.Entrance;
-import toystore.node.overload.Visit;
 import toystore.settings.StoreConfig;
 import toystore.tests.support.ports.TestPorts;
 
@@ -44,12 +44,12 @@ class RushTest {
             config,
             "frontend",
             new NodeRoutes()
-                .enterBy(entrance)
+                .limitSalesWith(entrance)
                 .post(
                     "/sales",
                     (request, response) -> {
                       byte[] body = request.content().inputStream().readAllBytes();
-                      var _ = Visit.current().deadline(Duration.ofSeconds(10));
+                      var _ = ConnectionState.current().deadline(Duration.ofSeconds(10));
                       if (body.length == 2 || body.length == 6_000) {
                         decisions.acquire();
                       }

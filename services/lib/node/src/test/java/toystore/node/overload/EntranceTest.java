@@ -26,7 +26,7 @@ class EntranceTest {
       new Entrance(Set.of("/orders"), PLACES, Duration.ofSeconds(5), nanos::get);
 
   private List<CompletableFuture<Boolean>> ask(int buyers) {
-    return Stream.generate(entrance::ask).limit(buyers).toList();
+    return Stream.generate(entrance::requestSlot).limit(buyers).toList();
   }
 
   private void pass(Duration time) {
@@ -94,7 +94,7 @@ class EntranceTest {
     pass(Duration.ofSeconds(1));
 
     assertThat(ask(PLACES - 1)).noneMatch(CompletableFuture::isDone);
-    assertThat(entrance.ask()).isCompletedWithValue(false);
+    assertThat(entrance.requestSlot()).isCompletedWithValue(false);
   }
 
   @Test
@@ -114,8 +114,8 @@ class EntranceTest {
   @DisplayName("A sale whose wait ends is refused with a random Retry-After, and keeps no place")
   void endedWaitIsRefused() throws InterruptedException {
     Entrance narrow = new Entrance(Set.of("/orders"), 1, Duration.ZERO, nanos::get);
-    Visit first = new Visit(narrow, () -> false);
-    Visit second = new Visit(narrow, () -> false);
+    ConnectionState first = new ConnectionState(narrow, () -> false);
+    ConnectionState second = new ConnectionState(narrow, () -> false);
     first.begin("/orders");
     first.received(50, true);
     second.begin("/orders");
@@ -131,16 +131,16 @@ class EntranceTest {
     second.leave();
     first.leave();
     first.leave();
-    assertThat(narrow.ask()).isCompletedWithValue(true);
-    assertThat(narrow.ask()).isNotDone();
+    assertThat(narrow.requestSlot()).isCompletedWithValue(true);
+    assertThat(narrow.requestSlot()).isNotDone();
   }
 
   @Test
   @DisplayName("The wait for a place counts toward the deadline of the request")
   void waitCounts() throws Exception {
     Entrance narrow = new Entrance(Set.of("/orders"), 1, Duration.ofMinutes(1), nanos::get);
-    var _ = narrow.ask();
-    Visit visit = new Visit(narrow, () -> false);
+    var _ = narrow.requestSlot();
+    ConnectionState visit = new ConnectionState(narrow, () -> false);
     visit.begin("/orders");
     FutureTask<Deadline> deadline =
         new FutureTask<>(() -> {
@@ -159,7 +159,7 @@ class EntranceTest {
   @Test
   @DisplayName("A client that ignores Retry-After gets each further refusal a second later")
   void greedyClientWaits() {
-    Visit visit = new Visit(entrance, () -> false);
+    ConnectionState visit = new ConnectionState(entrance, () -> false);
     List<Long> seconds = new ArrayList<>();
     for (int i = 0; i < 5; i++) {
       Duration pause = visit.refuse();
@@ -175,7 +175,7 @@ class EntranceTest {
   @Test
   @DisplayName("The wait of a handshake for its turn does not count against the client")
   void ownWaitIsNoIdleTime() throws Exception {
-    Visit visit = new Visit(entrance, () -> false);
+    ConnectionState visit = new ConnectionState(entrance, () -> false);
     pass(Duration.ofSeconds(9));
     var _ = visit.await(CompletableFuture.completedFuture(true));
     pass(Duration.ofSeconds(1));

@@ -98,7 +98,7 @@ class LimitedConnectionsTest {
     handled.get(0).waited = Duration.ofMillis(900);
     handled.get(1).waited = Duration.ofSeconds(20);
     handled.get(1).ofNode = true;
-    Visit buyer = requireNonNull(handled.get(2).visit);
+    ConnectionState buyer = requireNonNull(handled.get(2).visit);
     buyer.begin("/orders");
     assertThat(buyer.shouldMakeRoom()).isFalse();
 
@@ -155,7 +155,7 @@ class LimitedConnectionsTest {
     volatile Duration waited = Duration.ZERO;
 
     volatile boolean ofNode;
-    volatile @Nullable Visit visit;
+    volatile @Nullable ConnectionState visit;
 
     @Override
     public boolean carriesMessages() {
@@ -168,7 +168,7 @@ class LimitedConnectionsTest {
 
     @Override
     public void handle(Limit requests) throws InterruptedException {
-      visit = Visit.current();
+      visit = ConnectionState.current();
       handled.add(this);
       end.await();
     }

@@ -70,12 +70,12 @@ class BatchQueueTest {
   void slowBatchesWaitForNearlyAllClients() {
     add(14, 0);
     IntStream.range(0, 100).forEach(_ -> queue.batchTook(DELAY));
-    queue.bePatientIfSlow();
+    queue.waitLongerIfSlow();
     queue.expectMore(4, 0, DELAY / 2);
     assertThat(queue.isDue(0)).isTrue();
 
     IntStream.range(0, 100).forEach(_ -> queue.batchTook(4 * DELAY));
-    queue.bePatientIfSlow();
+    queue.waitLongerIfSlow();
     queue.expectMore(4, 0, 4 * DELAY);
     assertThat(queue.dueNanos()).isBetween(11 * DELAY, 12 * DELAY);
     queue.expectMore(4, 0, DELAY);
@@ -89,7 +89,7 @@ class BatchQueueTest {
   @DisplayName("A patient queue lets no second batch overlap one of the usual time, within a limit")
   void slowBatchesAreNotSplit() {
     IntStream.range(0, 100).forEach(_ -> queue.batchTook(1_000 * DELAY));
-    queue.bePatientIfSlow();
+    queue.waitLongerIfSlow();
     queue.batchStarted(10);
     add(5, 0);
 

@@ -84,7 +84,7 @@ public final class LogMove {
       LogEngines engines,
       Engine target)
       throws IOException {
-    swap(() -> LogConversion.copy(files, state, engines.get(target), group, copy));
+    replaceWithCopy(() -> LogConversion.copy(files, state, engines.get(target), group, copy));
     LOG.log(
         Level.INFO,
         "the log of {0} now belongs to the engine {1}; its last entry is {2}",
@@ -95,7 +95,7 @@ public final class LogMove {
 
   /** Replaces the Raft log with a new log that has the given content. */
   public void replace(LogEngine engine, LogGroup group, LogContent content) throws IOException {
-    swap(() -> engine.createCopy(group, copy, content));
+    replaceWithCopy(() -> engine.createCopy(group, copy, content));
   }
 
   @FunctionalInterface
@@ -103,7 +103,7 @@ public final class LogMove {
     void write() throws IOException;
   }
 
-  private void swap(CopyWriter writer) throws IOException {
+  private void replaceWithCopy(CopyWriter writer) throws IOException {
     DurableFiles.deleteTree(copy);
     DurableFiles.deleteTree(old);
     writer.write();

@@ -97,14 +97,14 @@ public final class GroupFounding {
     Founding agreed = agree(own);
     // Keep answering until the other founders have learned the result. After this method returns,
     // they cannot reach this member again until its node has started completely.
-    Deadline told = Deadline.in(patience);
-    while (agreed != null && !told.passed() && hasUntoldFounder(agreed)) {
+    Deadline informedBy = Deadline.in(patience);
+    while (agreed != null && !informedBy.passed() && hasUninformedFounder(agreed)) {
       Thread.sleep(RETRY_DELAY);
     }
     return agreed;
   }
 
-  private boolean hasUntoldFounder(Founding agreed) {
+  private boolean hasUninformedFounder(Founding agreed) {
     return peers.exchange(agreed, agreed.id()).values().stream()
         .map(MemberGroup::founding)
         .anyMatch(other -> !other.agreed() && agreed.founders().contains(other.id()));
@@ -125,17 +125,17 @@ public final class GroupFounding {
       if (mustRejoin(own, records)) {
         return null;
       }
-      List<Member> alike =
-          others.stream().filter(other -> isAlike(own, answers.get(other.name()))).toList();
+      List<Member> sameOrigin =
+          others.stream().filter(other -> hasSameOrigin(own, answers.get(other.name()))).toList();
       supported =
-          alike.stream()
+          sameOrigin.stream()
               .filter(other -> other.id() > self.id())
               .max(Comparator.comparingInt(Member::id))
               .map(highest -> Objects.requireNonNull(answers.get(highest.name())).founding().id())
               .orElse(own.id());
       List<UUID> supporters =
           answers.values().stream()
-              .filter(other -> isAlike(own, other) && other.group().equals(own.id()))
+              .filter(other -> hasSameOrigin(own, other) && other.group().equals(own.id()))
               .map(other -> other.founding().id())
               // Leave out a member that is already listed as a founder in another record, because
               // that member will start with the other group.
@@ -145,22 +145,23 @@ public final class GroupFounding {
           && supporters.size() >= required
           && (own.restored() || records.stream().noneMatch(Founding::restored))) {
         lastMember = lastMember == null ? Deadline.in(patience) : lastMember;
-        boolean allKnown = answers.size() == others.size() && supporters.size() == alike.size();
+        boolean allKnown =
+            answers.size() == others.size() && supporters.size() == sameOrigin.size();
         if (allKnown || lastMember.passed()) {
           if (supporters.size() < others.size()) {
-            LOG.log(Level.WARNING, "a new group begins without {0}", without(alike));
+            LOG.log(Level.WARNING, "a new group begins without {0}", namesOfMissing(sameOrigin));
           }
           List<UUID> founders = Stream.concat(Stream.of(own.id()), supporters.stream()).toList();
           return new Founding(own.moment(), own.id(), founders);
         }
       }
-      if (quiet != null && quiet.passed() && alike.size() < others.size()) {
+      if (quiet != null && quiet.passed() && sameOrigin.size() < others.size()) {
         quiet = null;
         LOG.log(
             Level.INFO,
             "this replica {0}, and waits for {1}",
             own.restored() ? "was restored" : "has no files yet",
-            without(alike));
+            namesOfMissing(sameOrigin));
       }
     }
   }
@@ -175,17 +176,17 @@ public final class GroupFounding {
    * be restored too.
    */
   private boolean mustRejoin(Founding own, List<Founding> records) {
-    long begun = records.stream().filter(other -> other.agreed() && own.leadsTo(other)).count();
+    long begun = records.stream().filter(other -> other.agreed() && own.isPrefixOf(other)).count();
     return begun >= (own.restored() ? others.size() : 1);
   }
 
-  private static boolean isAlike(Founding own, @Nullable MemberGroup other) {
+  private static boolean hasSameOrigin(Founding own, @Nullable MemberGroup other) {
     return other != null
         && !other.founding().agreed()
         && other.founding().moment().equals(own.moment());
   }
 
-  private String without(List<Member> present) {
+  private String namesOfMissing(List<Member> present) {
     return String.join(
         " and ", others.stream().filter(one -> !present.contains(one)).map(Member::name).toList());
   }

@@ -30,7 +30,7 @@ public final class PeerGroups {
   private final Topology.Node self;
   private final Role role;
   private final NodeCaller caller;
-  private Deadline fresh = Deadline.in(Duration.ZERO);
+  private Deadline freshUntil = Deadline.in(Duration.ZERO);
   private final Set<String> asked = ConcurrentHashMap.newKeySet();
   private final Map<String, MemberGroup> answers = new ConcurrentHashMap<>();
 
@@ -47,10 +47,10 @@ public final class PeerGroups {
    */
   public Map<String, MemberGroup> poll(StoreConfig config) {
     Duration timeout = caller.patience().stretch(TIMEOUT);
-    if (fresh.passed()) {
+    if (freshUntil.passed()) {
       answers.clear();
     }
-    fresh = Deadline.in(timeout);
+    freshUntil = Deadline.in(timeout);
     for (Topology.Node other : config.nodes(role)) {
       if (!other.name().equals(self.name()) && asked.add(other.name())) {
         var _ =

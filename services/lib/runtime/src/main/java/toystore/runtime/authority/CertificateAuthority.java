@@ -37,7 +37,7 @@ public final class CertificateAuthority {
   private static final int IP_TYPE = 7;
 
   /** How far a new certificate is backdated, so that a host whose clock is behind accepts it. */
-  private static final Duration HEAD_START = Duration.ofHours(1);
+  private static final Duration BACKDATING = Duration.ofHours(1);
 
   private final CertificateFiles files;
   private final String cluster;
@@ -229,7 +229,7 @@ public final class CertificateAuthority {
   private List<String> arguments(String name, Duration validity, String... extensions) {
     // Pass the start date as an offset from now, because keytool would interpret an absolute time
     // in its own time zone.
-    long begin = Duration.between(Instant.now(), clock.instant()).minus(HEAD_START).toSeconds();
+    long begin = Duration.between(Instant.now(), clock.instant()).minus(BACKDATING).toSeconds();
     List<String> arguments =
         new ArrayList<>(
             List.of(

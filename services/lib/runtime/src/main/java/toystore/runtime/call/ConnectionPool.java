@@ -37,7 +37,7 @@ final class ConnectionPool {
    * The base time limit for each step of a TLS handshake, and for receiving a late answer. An
    * answer is late if its caller has stopped waiting for it.
    */
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration BASE_TIME_LIMIT = Duration.ofSeconds(5);
 
   private static final int MAX_DOUBLINGS = 2;
 
@@ -55,7 +55,7 @@ final class ConnectionPool {
   private static final Duration LATE_PAUSE = Duration.ofSeconds(4);
 
   private final AtomicInteger late = new AtomicInteger();
-  private Deadline lateOpening = Deadline.in(Duration.ZERO);
+  private Deadline nextOpeningAllowed = Deadline.in(Duration.ZERO);
   private CompletableFuture<?> opening = CompletableFuture.completedFuture(null);
   private volatile CompletableFuture<Void> returned = CompletableFuture.completedFuture(null);
   private volatile boolean closed;
@@ -87,17 +87,17 @@ final class ConnectionPool {
    */
   synchronized CompletableFuture<?> grow(int connectMs) {
     if (opening.isDone()) {
-      if (late.get() >= MAX_LATE && !lateOpening.passed()) {
+      if (late.get() >= MAX_LATE && !nextOpeningAllowed.passed()) {
         opening =
             new CompletableFuture<@Nullable Void>()
-                .completeOnTimeout(null, lateOpening.left().toNanos(), TimeUnit.NANOSECONDS);
+                .completeOnTimeout(null, nextOpeningAllowed.left().toNanos(), TimeUnit.NANOSECONDS);
       } else {
-        lateOpening = Deadline.in(LATE_PAUSE);
+        nextOpeningAllowed = Deadline.in(LATE_PAUSE);
         opening =
             // Connect on a platform thread. A time-critical caller may need this connection, and a
             // virtual thread would queue behind the requests of buyers.
             inBackground(
-                "connect", true, patience -> putBack(open(connectMs, (int) patience.toMillis())));
+                "connect", true, timeLimit -> putBack(open(connectMs, (int) timeLimit.toMillis())));
       }
     }
     if (returned.isDone()) {
@@ -128,7 +128,7 @@ final class ConnectionPool {
     inBackground(
             "late-answer",
             CallThreads.callerIsPlatform(),
-            patience -> connection.receive(Deadline.in(patience), SilentNodePolicy.NONE))
+            timeLimit -> connection.receive(Deadline.in(timeLimit), SilentNodePolicy.NONE))
         .whenComplete((_, _) -> {
           late.decrementAndGet();
           putBack(connection);
@@ -137,19 +137,19 @@ final class ConnectionPool {
 
   @FunctionalInterface
   private interface Wait {
-    void run(Duration patience) throws IOException;
+    void run(Duration timeLimit) throws IOException;
   }
 
   private CompletableFuture<Void> inBackground(String name, boolean platform, Wait wait) {
     CompletableFuture<Void> done = new CompletableFuture<>();
-    Duration patience = PATIENCE.multipliedBy(1L << doublings);
-    Deadline limit = Deadline.in(patience);
+    Duration timeLimit = BASE_TIME_LIMIT.multipliedBy(1L << doublings);
+    Deadline limit = Deadline.in(timeLimit);
     CallThreads.start(
         name,
         platform,
         () -> {
           try {
-            wait.run(patience);
+            wait.run(timeLimit);
             done.complete(null);
           } catch (IOException | RuntimeException | Error e) {
             doublings = limit.passed() ? Math.min(doublings + 1, MAX_DOUBLINGS) : 0;

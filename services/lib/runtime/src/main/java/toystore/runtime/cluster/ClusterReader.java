@@ -26,10 +26,10 @@ import toystore.settings.Topology.Node;
  */
 public final class ClusterReader {
   /** How long {@link #glance} waits for a node that has answered the previous request. */
-  private static final Duration PATIENCE = Duration.ofMillis(120);
+  private static final Duration SHORT_WAIT = Duration.ofMillis(120);
 
   /** How long {@link #glance} waits for a node that has not answered the previous request. */
-  private static final Duration PATIENCE_WITH_SILENT = Duration.ofMillis(20);
+  private static final Duration SHORT_WAIT_FOR_SILENT_NODE = Duration.ofMillis(20);
 
   /**
    * The time limit of a status request while the store is busy. Under heavy load, even a healthy
@@ -174,7 +174,8 @@ public final class ClusterReader {
                 TimeUnit.NANOSECONDS);
     Thread.ofVirtual().name("ask-" + node.name()).start(() -> answer.complete(ask(node, limit)));
     boolean wasSilent = previous != null && previous.result() instanceof ProbeResult.Silent;
-    return new Request(answer, Deadline.in(wasSilent ? PATIENCE_WITH_SILENT : PATIENCE), previous);
+    return new Request(
+        answer, Deadline.in(wasSilent ? SHORT_WAIT_FOR_SILENT_NODE : SHORT_WAIT), previous);
   }
 
   private NodeAnswer ask(Node node, Duration limit) {

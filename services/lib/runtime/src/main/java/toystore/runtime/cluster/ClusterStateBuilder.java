@@ -116,11 +116,11 @@ final class ClusterStateBuilder {
                 answer.result() instanceof ProbeResult.Silent silent && silent.untrusted());
     return untrusted && !atFrontEnd
         ? new Verdict(null, "some nodes cannot be asked because of a certificate")
-        : new Verdict(false, lacking.stream().map(this::lack).collect(joining(", and ")));
+        : new Verdict(false, lacking.stream().map(this::describeOutage).collect(joining(", and ")));
   }
 
   /** Describes why the nodes with this role cannot serve purchases. */
-  private String lack(Role role) {
+  private String describeOutage(Role role) {
     List<NodeAnswer> members = answersOf(role);
     long answering = members.stream().filter(answer -> answer.status() != null).count();
     if (members.size() == 1) {

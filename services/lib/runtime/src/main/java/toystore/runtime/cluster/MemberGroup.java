@@ -61,12 +61,12 @@ public record MemberGroup(
    * Returns whether both replicas belong to the same group, or will end up in the same group
    * without any action by an operator.
    */
-  public boolean fits(MemberGroup other) {
+  public boolean isCompatibleWith(MemberGroup other) {
     if (founding.agreed()) {
-      return other.founding.agreed() ? group.equals(other.group) : other.fits(this);
+      return other.founding.agreed() ? group.equals(other.group) : other.isCompatibleWith(this);
     }
     return other.founding.agreed()
-        ? founding.leadsTo(other.founding)
+        ? founding.isPrefixOf(other.founding)
         : founding.moment().equals(other.founding.moment());
   }
 }

@@ -22,7 +22,7 @@ import toystore.db.log.threads.PeriodicTask;
  */
 public final class HeapGrowthLimit implements AutoCloseable {
   /** Below this number of bytes in the old generation, this class starts no collection. */
-  private static final long SMALL = 20L << 20;
+  private static final long MIN_THRESHOLD_BYTES = 20L << 20;
 
   private static final long INTERVAL_MS = 1_000;
 
@@ -133,8 +133,8 @@ public final class HeapGrowthLimit implements AutoCloseable {
 
   /**
    * Runs a full collection if the old generation has grown to more than twice its size after the
-   * last collection, and beyond {@link #SMALL}. This threshold is doubled while the process is
-   * busy.
+   * last collection, and beyond {@link #MIN_THRESHOLD_BYTES}. This threshold is doubled while the
+   * process is busy.
    */
   void enforce() {
     long now = used.getAsLong();
@@ -144,7 +144,7 @@ public final class HeapGrowthLimit implements AutoCloseable {
     long collected = collections.getAsLong();
     busyChecks = collected != seenCollections ? BUSY_CHECKS : Math.max(0, busyChecks - 1);
     seenCollections = collected;
-    if (now > (busyChecks > 0 ? 2 : 1) * Math.max(SMALL, 2 * usedAfterCollection)) {
+    if (now > (busyChecks > 0 ? 2 : 1) * Math.max(MIN_THRESHOLD_BYTES, 2 * usedAfterCollection)) {
       collect.run();
       usedAfterCollection = used.getAsLong();
     }

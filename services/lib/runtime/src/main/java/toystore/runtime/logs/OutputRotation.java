@@ -29,13 +29,13 @@ public final class OutputRotation {
    * The file key (inode) of the file to which this process writes. It stays the same when the file
    * is renamed.
    */
-  private @Nullable Object written;
+  private @Nullable Object currentFileKey;
 
   private OutputRotation(Path file, LogFileSettings settings) {
     this.file = file;
     this.log = new RotatedLog(file);
     this.settings = settings;
-    this.written = identity(file);
+    this.currentFileKey = identity(file);
   }
 
   /**
@@ -57,7 +57,7 @@ public final class OutputRotation {
   private void check() throws IOException {
     if (!Files.exists(file) || log.isFull(settings)) {
       continueIn(log.createNext());
-    } else if (!Objects.equals(identity(file), written)) {
+    } else if (!Objects.equals(identity(file), currentFileKey)) {
       // An external tool such as logrotate has renamed the log file and created a new one under the
       // old name.
       continueIn(file);
@@ -79,7 +79,7 @@ public final class OutputRotation {
       }
       CLibrary.redirect(descriptor, 1);
       CLibrary.redirect(descriptor, 2);
-      written = opened;
+      currentFileKey = opened;
     } finally {
       CLibrary.close(descriptor);
     }

@@ -31,7 +31,7 @@ public final class RepeatedWarnings {
    * The number of leading characters by which warnings are compared. The beginning of a warning
    * says which operation failed, and the rest contains only details.
    */
-  private static final int COMPARED = 100;
+  private static final int COMPARED_CHARACTERS = 100;
 
   private static final int MAX_KINDS = 256;
 
@@ -84,7 +84,7 @@ public final class RepeatedWarnings {
     String line = text.lines().findFirst().orElse("");
     String kind = logger + NODE.matcher(line).results().map(MatchResult::group).distinct().toList();
     String words = needsPause ? "" : NUMBER.matcher(line).replaceAll("");
-    return pass(kind + words.substring(0, Math.min(COMPARED, words.length())), time);
+    return pass(kind + words.substring(0, Math.min(COMPARED_CHARACTERS, words.length())), time);
   }
 
   private synchronized OptionalLong pass(String kind, Instant time) {

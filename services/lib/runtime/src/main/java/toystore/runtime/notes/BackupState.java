@@ -58,7 +58,7 @@ public record BackupState(
      * Returns the target (the directory or bucket) that contains the last good backup, or null if
      * there is no such backup.
      */
-    public @Nullable String place() {
+    public @Nullable String target() {
       return backup == null ? null : backup.substring(0, Math.max(1, backup.lastIndexOf('/')));
     }
 

@@ -48,13 +48,13 @@ public record Rescues(StoreConfig config, Path data) {
    * catalog replicas, or whose catalog is on another host. A heal could not correct the stock in
    * all of those catalog replicas.
    */
-  public boolean needsCopies(Node replica) {
+  public boolean needsBackupAndRestore(Node replica) {
     return config.nodes(Role.ORDER).equals(List.of(replica)) && !healsBothGroups();
   }
 
   /** Returns the command line that repairs a replica from the data that its group still has. */
   public String heal(Node replica) {
-    if (needsCopies(replica)) {
+    if (needsBackupAndRestore(replica)) {
       return line("toyctl down", "toyctl backup create --stopped", replaceStore());
     }
     return line(startOthers(replica.role(), replica), "toyctl heal " + replica.name());
@@ -106,7 +106,7 @@ public record Rescues(StoreConfig config, Path data) {
    * The advice is to heal it with the help of a backup where that is possible, and otherwise to
    * restore a backup.
    */
-  public String withBackup(Node replica) {
+  public String backupAdvice(Node replica) {
     Path home = data.resolve(replica.name());
     return replica.role() == Role.ORDER
             && healsBothGroups()
@@ -152,11 +152,11 @@ public record Rescues(StoreConfig config, Path data) {
    * select the target. The second contains the options of {@code backup restore} that select the
    * restore point.
    */
-  public String saveAndRestore(String place, String moment) {
+  public String saveAndRestore(String targetOptions, String restorePointOptions) {
     return line(
         "toyctl down",
-        "toyctl backup create --stopped " + place,
-        replaceStore() + " " + moment,
+        "toyctl backup create --stopped " + targetOptions,
+        replaceStore() + " " + restorePointOptions,
         "toyctl up");
   }
 
@@ -165,10 +165,10 @@ public record Rescues(StoreConfig config, Path data) {
    * returns a placeholder that the operator has to fill in.
    */
   private String backupDirectory() {
-    String last = BackupState.read(data).create().place();
+    String last = BackupState.read(data).create().target();
     return last == null
         ? "BACKUP_DIRECTORY"
-        : word(last) + (last.startsWith("s3://") ? " --credentials FILE" : "");
+        : shellEscape(last) + (last.startsWith("s3://") ? " --credentials FILE" : "");
   }
 
   private String replaceCatalog(Node catalog) {
@@ -204,7 +204,10 @@ public record Rescues(StoreConfig config, Path data) {
         // If the settings file is outside the data directory, pass it to the restore. It then
         // replaces the settings in the backup. It may not contain the port base, so pass that too.
         + (stays
-            ? " --config " + word(String.valueOf(settings)) + " --port-base " + config.portBase()
+            ? " --config "
+                + shellEscape(String.valueOf(settings))
+                + " --port-base "
+                + config.portBase()
             : "");
   }
 
@@ -236,8 +239,8 @@ public record Rescues(StoreConfig config, Path data) {
       to = from + ".old" + number;
     }
     return isMountPoint(absolute(path))
-        ? "mkdir " + word(to) + " && mv " + word(from) + "/* " + word(to)
-        : "mv " + word(from) + " " + word(to);
+        ? "mkdir " + shellEscape(to) + " && mv " + shellEscape(from) + "/* " + shellEscape(to)
+        : "mv " + shellEscape(from) + " " + shellEscape(to);
   }
 
   private static boolean isMountPoint(Path path) {
@@ -257,7 +260,7 @@ public record Rescues(StoreConfig config, Path data) {
    * Escapes a text with backslashes, so that a shell reads it as one word. Quotes cannot be used,
    * because messages print the whole command line inside single quotes.
    */
-  public static String word(String text) {
+  public static String shellEscape(String text) {
     return text.replaceAll("[^\\p{L}\\p{N}_@%+=:,./-]", "\\\\$0");
   }
 }

@@ -44,7 +44,7 @@ class RescuesTest {
   @Test
   @DisplayName("A catalog whose files are not enough is sent to a restore, and not to a heal")
   void catalogIsRestored() {
-    assertThat(new Rescues(config, directory).withBackup(config.node("catalog")))
+    assertThat(new Rescues(config, directory).backupAdvice(config.node("catalog")))
         .startsWith("Restore a backup: 'toyctl backup check");
   }
 

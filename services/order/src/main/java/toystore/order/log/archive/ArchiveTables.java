@@ -79,11 +79,11 @@ public final class ArchiveTables {
     Map<Long, UUID> byDigest = new HashMap<>();
     holds.forEach(hold -> byDigest.put(OrderProof.digestOfHold(hold), hold));
     Object digests = byDigest.keySet().toArray(Long[]::new);
-    Set<UUID> named = new HashSet<>();
+    Set<UUID> withOrder = new HashSet<>();
     for (ArchivedOrder order : ORDERS.select(connection, "WHERE hold_digest = ANY(?)", digests)) {
-      named.add(byDigest.get(order.holdDigest()));
+      withOrder.add(byDigest.get(order.holdDigest()));
     }
-    return named;
+    return withOrder;
   }
 
   /**

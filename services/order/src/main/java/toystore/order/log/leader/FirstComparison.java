@@ -26,7 +26,7 @@ public final class FirstComparison implements LeadershipListener {
    * How long requests wait for a comparison that shows no progress. After this time they go ahead,
    * because toyctl may hang or may have been killed.
    */
-  private static final Duration PATIENCE = Duration.ofSeconds(15);
+  private static final Duration STALL_TIMEOUT = Duration.ofSeconds(15);
 
   private static final Duration POLL = Duration.ofMillis(20);
 
@@ -35,11 +35,11 @@ public final class FirstComparison implements LeadershipListener {
   private final Path pending;
   private final Duration firstWait;
   private final AtomicReference<@Nullable Deadline> limit = new AtomicReference<>();
-  private volatile boolean followed;
+  private volatile boolean hasBeenFollower;
   private volatile boolean over;
 
   public FirstComparison(Path data, String self, OrderLog log) {
-    this(data, self, log, PATIENCE);
+    this(data, self, log, STALL_TIMEOUT);
   }
 
   FirstComparison(Path data, String self, OrderLog log, Duration firstWait) {
@@ -59,9 +59,9 @@ public final class FirstComparison implements LeadershipListener {
       // Do not wait if this replica has followed another leader and has received new orders since
       // its start. The store is then already selling, and must not pause just because this host has
       // restarted.
-      boolean joined = followed && log.head().orders() > log.ordersAtStart();
+      boolean joined = hasBeenFollower && log.head().orders() > log.ordersAtStart();
       long ageMs = Math.abs(System.currentTimeMillis() - pending.toFile().lastModified());
-      boolean stale = requireNonNull(limit.get()).passed() && ageMs >= PATIENCE.toMillis();
+      boolean stale = requireNonNull(limit.get()).passed() && ageMs >= STALL_TIMEOUT.toMillis();
       if (joined || !Files.exists(pending) || stale) {
         var _ = pending.toFile().delete();
         over = true;
@@ -76,7 +76,7 @@ public final class FirstComparison implements LeadershipListener {
   @Override
   public void leaderChanged(String leader, long term) {
     if (!leader.equals(self)) {
-      followed = true;
+      hasBeenFollower = true;
     }
   }
 }

@@ -19,7 +19,7 @@ import toystore.replica.ReadGuard;
 public final class LeaderTasks implements LeadershipListener, AutoCloseable {
   private static final System.Logger LOG = System.getLogger(LeaderTasks.class.getName());
   private static final Duration PERIOD = Duration.ofMillis(100);
-  private static final Duration REST = Duration.ofSeconds(1);
+  private static final Duration IDLE_PERIOD = Duration.ofSeconds(1);
 
   /** A periodic task. If a run fails, the task runs again after 100 ms. */
   @FunctionalInterface
@@ -49,7 +49,10 @@ public final class LeaderTasks implements LeadershipListener, AutoCloseable {
     PeriodicTask task = PeriodicTask.named("leader-tasks");
     RestingTimer timer =
         new RestingTimer(
-            "leader-tasks", PERIOD, REST, () -> task.call(() -> run(leading, following), true));
+            "leader-tasks",
+            PERIOD,
+            IDLE_PERIOD,
+            () -> task.call(() -> run(leading, following), true));
     timers.add(timer);
     timer.wake();
     timer.start();

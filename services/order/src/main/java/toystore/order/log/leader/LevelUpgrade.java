@@ -118,7 +118,7 @@ public final class LevelUpgrade {
    * because the leader may be about to raise the level.
    */
   public boolean reaches(int level) throws InterruptedException {
-    return gate.opens(() -> journal.level() >= level);
+    return gate.becomesReady(() -> journal.level() >= level);
   }
 
   /**

@@ -34,7 +34,7 @@ final class LaterRows {
    * The records of the current Raft log entry that have been read so far. They are buffered because
    * a replica must have either all records of an entry or none of them; see {@code JournalCatchUp}.
    */
-  private final List<JournalRecord> ofEntry = new ArrayList<>();
+  private final List<JournalRecord> entryRecords = new ArrayList<>();
 
   private LogPrefix head;
   private long bytes;
@@ -70,7 +70,7 @@ final class LaterRows {
       // Accept the buffered records when a new entry begins. The records of a restore are accepted
       // one by one: they share an index but do not come from a Raft log entry, and together they
       // may not fit into memory.
-      if (ofEntry.isEmpty() || index != lastIndex() || index == restoreIndex) {
+      if (entryRecords.isEmpty() || index != lastIndex() || index == restoreIndex) {
         keepEntry();
         copyPurchases(record.orders());
         if (head.orders() > record.orders()) {
@@ -81,7 +81,7 @@ final class LaterRows {
         }
       }
       restoreIndex = record.entry() instanceof JournalEntry.Restored ? index : restoreIndex;
-      ofEntry.add(record);
+      entryRecords.add(record);
       lastRecord = record;
     }
     write();
@@ -93,14 +93,14 @@ final class LaterRows {
    * damaged.
    */
   private void keepEntry() throws IOException {
-    for (JournalRecord record : ofEntry) {
+    for (JournalRecord record : entryRecords) {
       records.add(record);
       bytes += record.bytes();
       while (head.orders() < record.ordersAfter()) {
         keep(record.order(hasher, head.orders(), head.hash()));
       }
     }
-    ofEntry.clear();
+    entryRecords.clear();
     if (bytes > ByteBudget.BYTES) {
       write();
     }
@@ -147,7 +147,7 @@ final class LaterRows {
    * the command that a Raft log has at {@link #lastIndex}, to check that this Raft log belongs to
    * the same history as the rows.
    */
-  boolean endWith(OrderLogCommand command) {
+  boolean lastRowCameFrom(OrderLogCommand command) {
     if (lastRecord != null && lastRecord.stamp().logIndex() == lastIndex()) {
       return command instanceof OrderLogCommand.ToJournal made
           && made.wallMs() == lastRecord.stamp().wallMs();

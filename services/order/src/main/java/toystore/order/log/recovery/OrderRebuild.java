@@ -63,23 +63,24 @@ final class OrderRebuild {
   private final OrderLog target;
   private final RemainingRows file;
   private final RunningHash hasher = new RunningHash();
-  private final OrderLog.Counts had;
+  private final OrderLog.Counts oldFileCounts;
   private boolean restoredAfterFile;
 
   OrderRebuild(OrderLog target, RemainingRows file) {
     this.target = target;
     this.file = file;
-    this.had = new OrderLog.Counts(file.orders(), file.records());
+    this.oldFileCounts = new OrderLog.Counts(file.orders(), file.records());
   }
 
   ReplicaRebuild.Outcome run(Path backup, ReplicaRebuild.LogRemains remains) throws IOException {
     installBackup(backup);
-    OrderLog.Counts saved = target.counts();
+    OrderLog.Counts backupCounts = target.counts();
     // Within one history, the counts of orders and of records only grow. So if the backup has more
     // orders but fewer records than the old file, or the reverse, the two belong to different
     // histories.
-    if (Math.min(had.orders(), had.records()) >= 0
-        && Long.signum(saved.orders() - had.orders()) * Long.signum(saved.records() - had.records())
+    if (Math.min(oldFileCounts.orders(), oldFileCounts.records()) >= 0
+        && Long.signum(backupCounts.orders() - oldFileCounts.orders())
+                * Long.signum(backupCounts.records() - oldFileCounts.records())
             < 0) {
       throw otherHistory();
     }
@@ -88,7 +89,7 @@ final class OrderRebuild {
     boolean related = sharesRowsWithFile() && !restoredAfterFile;
 
     Optional<RemainingRows.Progress> progress = file.progress();
-    boolean whole = related && progress.isPresent() && target.counts().equals(had);
+    boolean whole = related && progress.isPresent() && target.counts().equals(oldFileCounts);
     long next =
         whole ? progress.orElseThrow().position().index() + 1 : Math.max(0, rows.lastIndex());
     CheckedLogFiles.Intact log = remains.from(next);
@@ -113,12 +114,12 @@ final class OrderRebuild {
     archiveAgain();
 
     List<String> warnings = new ArrayList<>();
-    warnings.add("the H2 file was rebuilt; the backup had " + text(saved));
+    warnings.add("the H2 file was rebuilt; the backup had " + text(backupCounts));
     OrderLog.Counts kept = target.counts();
-    if (kept.orders() < had.orders() || kept.records() < had.records()) {
+    if (kept.orders() < oldFileCounts.orders() || kept.records() < oldFileCounts.records()) {
       warnings.add(
           "damage after the end of the backup has cost changes: the H2 file had "
-              + text(had)
+              + text(oldFileCounts)
               + ", of which "
               + text(kept)
               + " are kept");
@@ -157,7 +158,7 @@ final class OrderRebuild {
                         records.stream()
                             .anyMatch(one ->
                                 one.entry() instanceof JournalEntry.Restored
-                                    && one.number() >= had.records());
+                                    && one.number() >= oldFileCounts.records());
                     install(target, List.of(), page.rows(), records);
                     return LogPosition.NONE;
                   });
@@ -209,7 +210,7 @@ final class OrderRebuild {
     log.readTo((position, bytes) -> {
       OrderLogCommand command =
           bytes.length == 0 ? new OrderLogCommand.Fence(0) : OrderLogCommand.decode(bytes);
-      if (position.index() == rows.lastIndex() && !rows.endWith(command)) {
+      if (position.index() == rows.lastIndex() && !rows.lastRowCameFrom(command)) {
         throw otherHistory();
       }
       boolean applies =
@@ -253,14 +254,14 @@ final class OrderRebuild {
   private boolean sharesRowsWithFile() {
     boolean orders =
         sharesRow(
-            Math.min(had.orders(), target.head().orders()),
+            Math.min(oldFileCounts.orders(), target.head().orders()),
             target.lookup()::byNumber,
             file::order,
             LoggedOrder::hash,
             (row, before) -> row.hashAfter(hasher, before));
     boolean records =
         sharesRow(
-            Math.min(had.records(), target.journal().count()),
+            Math.min(oldFileCounts.records(), target.journal().count()),
             target.journal()::record,
             file::record,
             JournalRecord::hash,

@@ -76,7 +76,7 @@ public record LogIndex(TableIndex orders, TableIndex journal) {
    * deadline passes first, or if so many index blocks are missing that reading their records would
    * take too long.
    */
-  public @Nullable NavigableSet<Long> owedOrders(Journal.View records, Deadline enough) {
+  public @Nullable NavigableSet<Long> owedOrders(Journal.View records, Deadline deadline) {
     NavigableSet<Long> owed = new TreeSet<>();
     LongConsumer note =
         debt -> {
@@ -84,7 +84,7 @@ public record LogIndex(TableIndex orders, TableIndex journal) {
         };
     long end = records.count();
     long next = 0;
-    while (next < end && !enough.passed()) {
+    while (next < end && !deadline.passed()) {
       IndexBlock block = next % BLOCK_ROWS == 0 ? journal.block(next / BLOCK_ROWS) : null;
       if (block != null) {
         block.debts().forEach(note::accept);

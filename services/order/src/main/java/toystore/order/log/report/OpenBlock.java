@@ -49,7 +49,7 @@ final class OpenBlock {
     return next;
   }
 
-  int room() {
+  int remainingRows() {
     return (int) ((number + 1) * TableSums.BLOCK_ROWS - next);
   }
 

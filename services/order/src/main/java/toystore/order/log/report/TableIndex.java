@@ -48,7 +48,7 @@ public final class TableIndex {
    * The block at which {@link #fillNext} resumes its search for missing blocks. A reader that finds
    * an earlier block missing or damaged lowers this number.
    */
-  private final AtomicLong filled = new AtomicLong();
+  private final AtomicLong nextBlockToCheck = new AtomicLong();
 
   private TableIndex(Database database, String table, Rows rows) {
     this.database = database;
@@ -64,7 +64,7 @@ public final class TableIndex {
             RevenueTables.orders(
                 connection,
                 block.next(),
-                block.next() + Math.min(block.room(), TableSums.STEP),
+                block.next() + Math.min(block.remainingRows(), TableSums.STEP),
                 (timeMs, name, cents, sold, _) -> block.addOrder(timeMs, name, cents, sold)));
   }
 
@@ -74,7 +74,7 @@ public final class TableIndex {
         "journal",
         (block, connection) -> {
           for (JournalRecord record : JournalTables.from(connection, block.next())) {
-            if (block.room() > 0 && record.number() == block.next()) {
+            if (block.remainingRows() > 0 && record.number() == block.next()) {
               block.add(connection, record);
             }
           }
@@ -95,7 +95,7 @@ public final class TableIndex {
       return;
     }
     row.accept(open);
-    if (open.room() == 0) {
+    if (open.remainingRows() == 0) {
       table.put(transaction, open.number(), open.block().encode());
     }
   }
@@ -108,22 +108,24 @@ public final class TableIndex {
   boolean fillNext() {
     long first = database.read(table::firstRow);
     long end = database.read(table::endOfRows);
-    long number = Math.max(filled.get(), first / BLOCK_ROWS);
+    long number = Math.max(nextBlockToCheck.get(), first / BLOCK_ROWS);
     while (number * BLOCK_ROWS < end && block(number) != null) {
-      filled.set(number++);
+      nextBlockToCheck.set(number++);
     }
     if (number * BLOCK_ROWS >= end) {
       return false;
     }
     OpenBlock block = new OpenBlock(Math.max(first, number * BLOCK_ROWS));
-    database.read(connection -> readOn(block, connection));
+    database.read(connection -> readRemainingRows(block, connection));
     // Finish the block on the thread that writes to H2. That thread only has to read the few rows
     // that it has written since the read above.
-    return database.write(transaction -> finish(readOn(block, transaction), transaction)).join();
+    return database
+        .write(transaction -> finish(readRemainingRows(block, transaction), transaction))
+        .join();
   }
 
-  private OpenBlock readOn(OpenBlock block, Connection connection) throws SQLException {
-    for (long before = -1; block.room() > 0 && block.next() > before; ) {
+  private OpenBlock readRemainingRows(OpenBlock block, Connection connection) throws SQLException {
+    for (long before = -1; block.remainingRows() > 0 && block.next() > before; ) {
       before = block.next();
       rows.addTo(block, connection);
     }
@@ -131,12 +133,12 @@ public final class TableIndex {
   }
 
   private synchronized boolean finish(OpenBlock block, Connection transaction) throws SQLException {
-    if (block.room() == 0) {
+    if (block.remainingRows() == 0) {
       table.put(transaction, block.number(), block.block().encode());
     } else if (block.next() == table.endOfRows(transaction)) {
       open = block;
     }
-    return block.room() == 0;
+    return block.remainingRows() == 0;
   }
 
   @Nullable IndexBlock block(long number) {
@@ -151,7 +153,7 @@ public final class TableIndex {
             .map(encoded -> IndexBlock.decode(number, encoded))
             .orElse(null);
     if (block == null) {
-      filled.accumulateAndGet(number, Math::min);
+      nextBlockToCheck.accumulateAndGet(number, Math::min);
     }
     return block;
   }

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import toystore.db.storage.Database;
 import toystore.db.storage.StorageException;
 import toystore.internal.codec.Json;
-import toystore.internal.message.HeldOrders;
+import toystore.internal.message.ReplicaOrderPage;
 import toystore.internal.text.FailureText;
 
 /**
@@ -20,15 +20,15 @@ public final class OrderFileDump {
   private OrderFileDump() {}
 
   /**
-   * Prints one page of orders as the JSON of {@link HeldOrders}. On failure, prints the reason to
-   * standard error and exits with code 1.
+   * Prints one page of orders as the JSON of {@link ReplicaOrderPage}. On failure, prints the
+   * reason to standard error and exits with code 1.
    *
    * @param args four arguments: the replica's directory, an empty directory for the copy, the order
    *     number after which the page begins, and the largest number of orders to print
    */
   public static void main(String[] args) {
     try {
-      HeldOrders orders =
+      ReplicaOrderPage orders =
           read(
               Path.of(args[0]),
               Path.of(args[1]),
@@ -45,7 +45,7 @@ public final class OrderFileDump {
   /**
    * Copies the replica's H2 file into {@code scratch}, and reads one page of orders from the copy.
    */
-  public static HeldOrders read(Path directory, Path scratch, long after, int limit)
+  public static ReplicaOrderPage read(Path directory, Path scratch, long after, int limit)
       throws IOException {
     Path copy = scratch.resolve(FILE);
     Database.copy(directory.resolve(FILE), copy);
@@ -56,7 +56,7 @@ public final class OrderFileDump {
     try (Database database =
         Database.open(copy, OrderTables.MIGRATIONS, new Database.Sizes(1_024, 1), _ -> {})) {
       return database.read(connection ->
-          new HeldOrders(
+          new ReplicaOrderPage(
               OrderTables.all(connection).orders(),
               OrderTables.archived(connection).orders(),
               OrderTables.after(connection, after, limit)));

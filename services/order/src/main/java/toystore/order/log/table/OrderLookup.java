@@ -126,12 +126,13 @@ public final class OrderLookup {
     if (holds.isEmpty()) {
       return holds;
     }
-    Set<UUID> named = unwritten.withOrder(holds);
-    named.addAll(database.readForLog(connection -> OrderTables.holdsWithOrder(connection, holds)));
+    Set<UUID> usedHolds = unwritten.withOrder(holds);
+    usedHolds.addAll(
+        database.readForLog(connection -> OrderTables.holdsWithOrder(connection, holds)));
     if (archived.getAsLong() > 0) {
-      named.addAll(database.readForLog(c -> ArchiveTables.holdsWithOrder(c, holds)));
+      usedHolds.addAll(database.readForLog(c -> ArchiveTables.holdsWithOrder(c, holds)));
     }
-    return named;
+    return usedHolds;
   }
 
   /**

@@ -234,7 +234,7 @@ public final class OrderTables {
 
   /** Returns those of the given holds to which an order refers. Reads all rows. */
   static Set<UUID> holdsWithOrder(Connection connection, Set<UUID> holds) throws SQLException {
-    Set<UUID> named = new HashSet<>();
+    Set<UUID> withOrder = new HashSet<>();
     // This loop looks up each row in the set of holds. If the query contained the holds, H2 would
     // compare each row with every hold.
     try (PreparedStatement select =
@@ -252,13 +252,13 @@ public final class OrderTables {
             last = rows.getLong(1);
             UUID holdId = rows.getObject(2, UUID.class);
             if (holds.contains(holdId)) {
-              named.add(holdId);
+              withOrder.add(holdId);
             }
           }
         }
       }
     }
-    return named;
+    return withOrder;
   }
 
   /** Returns the first {@code limit} orders after the order {@code number}, in ascending order. */

@@ -69,7 +69,7 @@ public final class OrderVerification {
     }
     LogPrefix reached =
         database.readForLog(connection -> {
-          LogPrefix skipped = start(connection, MAX_ROWS_AT_START);
+          LogPrefix skipped = skippedAtStart(connection, MAX_ROWS_AT_START);
           return verify(
               connection,
               database.wasChangedElsewhere() ? OrderTables.archived(connection) : skipped,
@@ -165,7 +165,7 @@ public final class OrderVerification {
    * Returns the first orders, which the check at a start skips. That check covers the orders after
    * them: all orders that were added since the last start, but at most {@code maxRows}.
    */
-  public static LogPrefix start(Connection connection, int maxRows) throws SQLException {
+  public static LogPrefix skippedAtStart(Connection connection, int maxRows) throws SQLException {
     LogPrefix verified = verifiedAtStart(connection).orLonger(OrderTables.archived(connection));
     long end = OrderTables.all(connection).orders();
     if (verified.orders() > end) {
@@ -231,7 +231,7 @@ public final class OrderVerification {
       Connection connection, IdIndex<PlacedOrder> orderIds, List<? extends PlacedOrder> rows)
       throws SQLException {
     for (PlacedOrder row : rows) {
-      if (!orderIds.leadsTo(connection, row)) {
+      if (!orderIds.isFirstMatch(connection, row)) {
         throw new DamagedFileException(
             "the index of order ids lacks order " + row.number() + ": the file is damaged");
       }

@@ -89,12 +89,12 @@ final class SimulatedFile {
     int done = 0;
     while (done < into.length) {
       int at = position + done;
-      int piece = Math.min(into.length - done, PAGE_BYTES - at % PAGE_BYTES);
+      int chunkLength = Math.min(into.length - done, PAGE_BYTES - at % PAGE_BYTES);
       byte[] page = cached.page(at / PAGE_BYTES);
       if (!isSame(page, ZEROS)) {
-        System.arraycopy(page, at % PAGE_BYTES, into, done, piece);
+        System.arraycopy(page, at % PAGE_BYTES, into, done, chunkLength);
       }
-      done += piece;
+      done += chunkLength;
     }
   }
 
@@ -103,17 +103,18 @@ final class SimulatedFile {
     while (done < from.length) {
       int at = position + done;
       int number = at / PAGE_BYTES;
-      int piece = Math.min(from.length - done, PAGE_BYTES - at % PAGE_BYTES);
+      int chunkLength = Math.min(from.length - done, PAGE_BYTES - at % PAGE_BYTES);
       byte[] page = cached.page(number);
       // Skips the copy if a whole page is overwritten with the content that it already has. This is
       // common, because most writes of whole pages write zeros over zeros.
-      if (!Arrays.equals(page, 0, piece, from, done, done + piece) || piece < PAGE_BYTES) {
+      if (!Arrays.equals(page, 0, chunkLength, from, done, done + chunkLength)
+          || chunkLength < PAGE_BYTES) {
         page = page.clone();
-        System.arraycopy(from, done, page, at % PAGE_BYTES, piece);
+        System.arraycopy(from, done, page, at % PAGE_BYTES, chunkLength);
         cached.setPage(number, page);
       }
       dirty.set(number);
-      done += piece;
+      done += chunkLength;
     }
     cached.length = Math.max(cached.length, position + from.length);
   }
@@ -158,9 +159,10 @@ final class SimulatedFile {
   }
 
   private void writeSome(Content disk, Random random, boolean wholePages) {
-    int share = random.nextInt(5);
+    int writtenQuarters = random.nextInt(5);
     dirty.stream()
-        .forEach(page -> disk.setPage(page, someSectors(disk, page, random, share, wholePages)));
+        .forEach(page ->
+            disk.setPage(page, someSectors(disk, page, random, writtenQuarters, wholePages)));
     if (cached.length >= disk.length) {
       disk.length += random.nextInt(cached.length - disk.length + 1);
     } else if (random.nextBoolean()) {

@@ -24,7 +24,7 @@ public final class KeptAfterFailure implements TestExecutionListener {
    * The directories that this thread has passed to {@link #delete}, and that wait for the result of
    * the running test, test class or test run. The value is null on a thread that runs no tests.
    */
-  private static final ThreadLocal<List<Path>> UNUSED = new ThreadLocal<>();
+  private static final ThreadLocal<List<Path>> PENDING_DELETIONS = new ThreadLocal<>();
 
   /** The ids of the failed tests, and of all their containers, such as test classes. */
   private final Set<UniqueId> failed = ConcurrentHashMap.newKeySet();
@@ -35,11 +35,11 @@ public final class KeptAfterFailure implements TestExecutionListener {
    * a thread that runs no tests, deletes the directory at once.
    */
   public static void delete(Path directory) {
-    List<Path> unused = UNUSED.get();
-    if (unused == null) {
+    List<Path> pending = PENDING_DELETIONS.get();
+    if (pending == null) {
       deleteNow(directory);
     } else {
-      unused.add(directory);
+      pending.add(directory);
     }
   }
 
@@ -62,8 +62,8 @@ public final class KeptAfterFailure implements TestExecutionListener {
 
   @Override
   public void executionStarted(TestIdentifier test) {
-    if (UNUSED.get() == null) {
-      UNUSED.set(new ArrayList<>());
+    if (PENDING_DELETIONS.get() == null) {
+      PENDING_DELETIONS.set(new ArrayList<>());
     }
   }
 
@@ -76,9 +76,9 @@ public final class KeptAfterFailure implements TestExecutionListener {
         part = part.removeLastSegment();
       }
     }
-    List<Path> unused = UNUSED.get();
-    while (unused != null && !unused.isEmpty()) {
-      Path directory = unused.removeLast();
+    List<Path> pending = PENDING_DELETIONS.get();
+    while (pending != null && !pending.isEmpty()) {
+      Path directory = pending.removeLast();
       if (failed.contains(id)) {
         System.err.println(test.getDisplayName() + " has failed; its logs stay in " + directory);
       } else {

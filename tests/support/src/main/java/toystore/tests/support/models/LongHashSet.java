@@ -21,7 +21,7 @@ public final class LongHashSet {
     if (size * 2 > slots.length) {
       grow();
     }
-    int i = place(slots, stored);
+    int i = findSlot(slots, stored);
     if (slots[i] == stored) {
       return false;
     }
@@ -39,11 +39,11 @@ public final class LongHashSet {
     long[] larger = new long[slots.length * 2];
     Arrays.stream(slots)
         .filter(stored -> stored != 0)
-        .forEach(stored -> larger[place(larger, stored)] = stored);
+        .forEach(stored -> larger[findSlot(larger, stored)] = stored);
     slots = larger;
   }
 
-  private static int place(long[] slots, long stored) {
+  private static int findSlot(long[] slots, long stored) {
     int mask = slots.length - 1;
     // Mixes the bits with multiplicative hashing (Knuth, TAOCP 3, 6.4). A value may simply be the
     // fields of a state packed into a long, so its bits need not be evenly distributed.

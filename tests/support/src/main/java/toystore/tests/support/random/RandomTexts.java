@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * or URLs.
  */
 public final class RandomTexts {
-  private static final List<String> PIECES =
+  private static final List<String> FRAGMENTS =
       Stream.concat(
               " '\",;=+-@\\/%?#&.:|*![]{}~a1é€🎫".codePoints().mapToObj(Character::toString),
               Stream.of("'", " ", "%2F", "none", "null", "no", "Total", "007", "1.200"))
@@ -24,8 +24,8 @@ public final class RandomTexts {
    */
   public static String printable(Random random) {
     return random
-        .ints(1 + random.nextInt(6), 0, PIECES.size())
-        .mapToObj(PIECES::get)
+        .ints(1 + random.nextInt(6), 0, FRAGMENTS.size())
+        .mapToObj(FRAGMENTS::get)
         .collect(Collectors.joining());
   }
 

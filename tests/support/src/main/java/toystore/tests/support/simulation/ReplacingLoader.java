@@ -126,7 +126,7 @@ public class ReplacingLoader extends ClassLoader {
     if (replacement == null || replacement.equals(Replacements.name(self))) {
       return false;
     }
-    code.invokestatic(ClassDesc.of(replacement), name, withObject(call));
+    code.invokestatic(ClassDesc.of(replacement), name, withReceiver(call));
     return true;
   }
 
@@ -134,7 +134,7 @@ public class ReplacingLoader extends ClassLoader {
    * Returns the signature of the static method that replaces the called method. For an instance
    * method, the receiver becomes the first parameter.
    */
-  static MethodTypeDesc withObject(InvokeInstruction call) {
+  static MethodTypeDesc withReceiver(InvokeInstruction call) {
     MethodTypeDesc type = call.typeSymbol();
     return call.opcode() == Opcode.INVOKESTATIC
         ? type

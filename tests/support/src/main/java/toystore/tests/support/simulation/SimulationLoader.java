@@ -145,7 +145,7 @@ public final class SimulationLoader extends ReplacingLoader {
       }
       code.invokevirtual(Replacements.THREAD_BUILDER, name, Replacements.withThreadBuilder(type));
     } else if (Replacements.isReplaced(owner, name, type)) {
-      code.invokestatic(JDK, name, Replacements.withThreadBuilder(withObject(call)));
+      code.invokestatic(JDK, name, Replacements.withThreadBuilder(withReceiver(call)));
     } else {
       if (switchesAtAccesses && Replacements.isConcurrent(owner)) {
         maySwitch(code);

@@ -106,7 +106,7 @@ final class ExchangeModel extends SaleModel<ExchangeModel> {
                 kind == 'A' || kind == 'F' ? "Tux" : "Whale", kind == 'A' || kind == 'M' ? 2 : 1));
     return kind == 'A' || kind == 'B'
         ? new CheckoutRequest.Create(key, lines, kind == 'A' ? "ann" : "bob", null, 1, null, true)
-        : new CheckoutRequest.Swap(
+        : new CheckoutRequest.Exchange(
             key,
             0,
             kind == 'F' ? List.of(1, 2) : List.of(1),
@@ -186,7 +186,7 @@ final class ExchangeModel extends SaleModel<ExchangeModel> {
     UUID key = ((CheckoutRequest.Keyed) request).keyId();
     BasketHold.Answer answer =
         stock.hold(
-            request instanceof CheckoutRequest.Swap swap
+            request instanceof CheckoutRequest.Exchange swap
                 ? new BasketHold(id, key, swap.lines(), true, null)
                     .bringing(OLD.unitsOf(swap.units().size()))
                 : new BasketHold(id, key, ((CheckoutRequest.Create) request).lines(), true, null));
@@ -213,7 +213,7 @@ final class ExchangeModel extends SaleModel<ExchangeModel> {
   }
 
   private void check(CheckoutRequest request, CheckoutAnswer answer) {
-    if (request instanceof CheckoutRequest.Swap swap
+    if (request instanceof CheckoutRequest.Exchange swap
         && swap.lines().getFirst().quantity() <= swap.units().size()
         && (answer instanceof CheckoutAnswer.OutOfStock
             || answer instanceof CheckoutAnswer.OverLimit)) {

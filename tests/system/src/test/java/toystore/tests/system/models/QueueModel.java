@@ -370,7 +370,7 @@ final class QueueModel extends SaleModel<QueueModel> {
   private void exchange(RoundPlanner plan, List<Planned> steps) {
     var lines = List.of(new Basket.Line("Whale", 1));
     var swap =
-        new CheckoutRequest.Swap(
+        new CheckoutRequest.Exchange(
             new UUID(8, 'x'), 0, List.of(1), lines, null, "cash", true, null, null);
     CheckoutAttempt attempt = new CheckoutAttempt(swap);
     attempt.want(

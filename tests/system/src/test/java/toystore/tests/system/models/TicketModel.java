@@ -260,7 +260,7 @@ final class TicketModel extends SaleModel<TicketModel> {
   private Outcome event(UUID id) {
     JournalRecord record = requireNonNull(log.byKey(id));
     if (record.entry() instanceof OrderCancelled made) {
-      List<Long> all = log.list(OrderCancelled.of(0), -1, Integer.MAX_VALUE);
+      List<Long> all = log.list(OrderCancelled.indexId(0), -1, Integer.MAX_VALUE);
       return new ExpectedOrder.Refunded(
           made.row(() -> all.indexOf(record.number()) + 1)
               .view(made.cancellation(), made.from(), 0, null, null, null, null));

@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import toystore.backup.BackupDirectory;
 import toystore.backup.BackupNotes;
-import toystore.backup.place.BackupTarget;
+import toystore.backup.targets.BackupTarget;
 import toystore.db.log.files.DurableFiles;
 import toystore.db.log.tls.CertificateFiles;
 import toystore.settings.RememberedSettings;
@@ -29,7 +29,7 @@ import toystore.toyctl.cluster.LocalPath;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.datadir.StartObstacles;
-import toystore.toyctl.cluster.doctor.ClosedPaths;
+import toystore.toyctl.cluster.doctor.InaccessiblePaths;
 import toystore.toyctl.cluster.doctor.ProxyChecks;
 
 /** {@code toyctl service …} */
@@ -63,7 +63,7 @@ public final class ServiceCommand {
      * Returns the backup target of the installed service. Returns null if no service with backups
      * is installed for this data directory.
      */
-    @Nullable BackupShare backupsOf(Path data) throws IOException {
+    @Nullable ServiceBackupTarget backupsOf(Path data) throws IOException {
       Path job = directory.resolve(SystemdTimer.BACKUP.serviceFile());
       return Files.exists(job) && serves(data)
           ? SystemdUnit.backupsIn(Files.readString(job)).orElse(null)
@@ -81,7 +81,7 @@ public final class ServiceCommand {
         DurableFiles.replace(
             directory.resolve(file.getKey()), file.getValue().getBytes(StandardCharsets.UTF_8));
       }
-      List<String> others = new ArrayList<>(List.of(SystemdUnit.FOLLOWER));
+      List<String> others = new ArrayList<>(List.of(SystemdUnit.CONTINUOUS_BACKUP));
       Stream.of(SystemdTimer.values()).forEach(timer -> others.addAll(timer.files()));
       others.removeAll(files.keySet());
       for (String name : others) {
@@ -136,7 +136,7 @@ public final class ServiceCommand {
             "Keep a copy in this directory or in s3://BUCKET/PREFIX, which follows the store every"
                 + " second. Also make a new backup there every day, keep each for 30 days, and check the newest"
                 + " every week. Default: the place of the installed service, or no backups.")
-    private @Nullable String place;
+    private @Nullable String backupsOption;
 
     @Option(
         names = "--credentials",
@@ -149,8 +149,9 @@ public final class ServiceCommand {
     @Override
     public Integer call() throws IOException {
       requireUser();
-      BackupShare bucket = bucket();
-      Path backups = place == null || bucket != null ? null : LocalPath.of("--backups", place);
+      ServiceBackupTarget bucket = bucket();
+      Path backups =
+          backupsOption == null || bucket != null ? null : LocalPath.of("--backups", backupsOption);
       requireBackupDirectory(backups);
       StoreConfig config = context.settings().load();
       // Resolve symbolic links. The service runs "find" to change the owner of the files in this
@@ -174,8 +175,8 @@ public final class ServiceCommand {
       Path used = settings == null ? RememberedSettings.file(data) : settings;
       warnOfClosedPaths(owned, used);
       permitFirstStart(data);
-      BackupShare before = unit.backupsOf(data);
-      BackupShare target = bucket == null ? share(before, backups) : bucket;
+      ServiceBackupTarget before = unit.backupsOf(data);
+      ServiceBackupTarget target = bucket == null ? directoryTarget(before, backups) : bucket;
       if (backups != null && Files.getFileStore(backups).equals(Files.getFileStore(data))) {
         output.warn(backups + " is on the disk of the store, so both would be lost together");
       }
@@ -199,15 +200,15 @@ public final class ServiceCommand {
               .files());
       if (target != null) {
         BackupNotes notes = BackupNotes.ofCreate(data, output::warn);
-        if (place != null) {
-          notes.expect(target.place());
+        if (backupsOption != null) {
+          notes.expect(target.address());
         }
-        if (before != null && !before.place().equals(target.place())) {
-          Files.deleteIfExists(data.resolve(notes.copy(before.place()).fileName()));
+        if (before != null && !before.address().equals(target.address())) {
+          Files.deleteIfExists(data.resolve(notes.copy(before.address()).fileName()));
         }
         // Write an initial status note for the continuous backup, so that the backup is reported as
         // overdue even if its process never starts.
-        notes.note(notes.copy(target.place()));
+        notes.note(notes.copy(target.address()));
       }
       output.outcome(
           new UnitFile(unit.file().toString()),
@@ -217,7 +218,7 @@ public final class ServiceCommand {
                   + (target == null
                       ? ""
                       : "\nthe service makes a backup in "
-                          + target.place()
+                          + target.address()
                           + " every day, adds to it every second, and checks it every week")
                   + (renews
                       ? "\nthe service renews the certificates on this host every week"
@@ -254,32 +255,37 @@ public final class ServiceCommand {
      * Returns the bucket that {@code --backups} specifies, after checking that it is writable.
      * Returns null if the option specifies no bucket.
      */
-    private @Nullable BackupShare bucket() throws IOException {
-      if ((place != null && BackupTarget.isBucket(place)) != (credentials != null)) {
+    private @Nullable ServiceBackupTarget bucket() throws IOException {
+      if ((backupsOption != null && BackupTarget.isBucket(backupsOption))
+          != (credentials != null)) {
         throw usage(
             "--credentials",
             "goes together with --backups s3://BUCKET/PREFIX, because the service does not get your environment variables");
       }
-      if (place == null || credentials == null) {
+      if (backupsOption == null || credentials == null) {
         return null;
       }
       try (BackupDirectory bucket =
           BackupDirectory.at(
-              place, credentials, Path.of(System.getProperty("java.io.tmpdir")), output::warn)) {
+              backupsOption,
+              credentials,
+              Path.of(System.getProperty("java.io.tmpdir")),
+              output::warn)) {
         bucket.requireWritable();
-        return new BackupShare(
+        return new ServiceBackupTarget(
             bucket.target().address(), Path.of("/"), credentials.toAbsolutePath().normalize());
       }
     }
 
-    private static @Nullable BackupShare share(
-        @Nullable BackupShare installed, @Nullable Path backups) throws IOException {
-      BackupShare share = installed;
+    private static @Nullable ServiceBackupTarget directoryTarget(
+        @Nullable ServiceBackupTarget installed, @Nullable Path backups) throws IOException {
+      ServiceBackupTarget directoryTarget = installed;
       if (backups != null
-          && (share == null || !share.place().equals(backups.toRealPath().toString()))) {
-        share = new BackupShare(backups.toRealPath());
+          && (directoryTarget == null
+              || !directoryTarget.address().equals(backups.toRealPath().toString()))) {
+        directoryTarget = new ServiceBackupTarget(backups.toRealPath());
       }
-      return share == null ? null : share.asMounted();
+      return directoryTarget == null ? null : directoryTarget.asMounted();
     }
 
     /**
@@ -307,16 +313,16 @@ public final class ServiceCommand {
      * having stopped the store.
      */
     private void warnOfClosedPaths(List<Path> owned, @Nullable Path settings) throws IOException {
-      ClosedPaths closed = new ClosedPaths(user);
+      InaccessiblePaths closed = new InaccessiblePaths(user);
       for (Path directory : owned) {
-        closed.reach(directory);
+        closed.checkReachable(directory);
       }
       for (Path part : context.distribution().parts()) {
-        closed.read(part);
+        closed.checkReadable(part);
       }
-      closed.read(Path.of(System.getProperty("java.home"), "bin", "java"));
+      closed.checkReadable(Path.of(System.getProperty("java.home"), "bin", "java"));
       if (settings != null && owned.stream().noneMatch(settings.toRealPath()::startsWith)) {
-        closed.read(settings);
+        closed.checkReadable(settings);
       }
       if (!closed.list().isEmpty()) {
         output.warn(
@@ -354,7 +360,7 @@ public final class ServiceCommand {
     }
 
     private void requireUser() throws IOException {
-      if (!ClosedPaths.isUser(user)) {
+      if (!InaccessiblePaths.isUser(user)) {
         throw new ToyctlException(
             ExitCode.USAGE,
             "--user",

@@ -37,12 +37,12 @@ record SystemdUnit(
     @Nullable Path settings,
     String user,
     List<String> options,
-    @Nullable BackupShare backups,
+    @Nullable ServiceBackupTarget backups,
     boolean renews,
     boolean empty) {
   static final String NAME = "toystore.service";
 
-  static final String FOLLOWER = "toystore-follow.service";
+  static final String CONTINUOUS_BACKUP = "toystore-follow.service";
 
   /**
    * The prefix of the line that records the address of the backup bucket. systemd ignores this
@@ -86,19 +86,21 @@ record SystemdUnit(
       Path credentials = backups.credentials();
       String needs =
           credentials == null
-              ? BACKUPS + word(backups.place()) + "\n"
-              : BACKUPS + word(credentials) + "\n" + BUCKET + word(backups.place()) + "\n";
+              ? BACKUPS + word(backups.address()) + "\n"
+              : BACKUPS + word(credentials) + "\n" + BUCKET + word(backups.address()) + "\n";
       String mounted = MOUNTED + words(Stream.of(backups.mountPoint())) + "\n";
       // Use /var/tmp for temporary files, because Debian 13 keeps /tmp in memory.
       String directory =
           " --dir "
-              + words(Stream.of(backups.place()))
+              + words(Stream.of(backups.address()))
               + (credentials == null ? "" : " --credentials " + words(Stream.of(credentials)))
               + " --temp-dir /var/tmp";
       String create = toyctl() + " --timeout 60 backup create --keep-for 30d" + directory;
       String check = toyctl() + " --timeout 600 backup check" + directory;
       files.put(
-          FOLLOWER, updater(mounted + job(toyctl() + " backup follow --keep-for 30d" + directory)));
+          CONTINUOUS_BACKUP,
+          continuousBackupUnit(
+              mounted + job(toyctl() + " backup follow --keep-for 30d" + directory)));
       jobs.put(
           SystemdTimer.BACKUP,
           SystemdTimer.BACKUP.serviceText(needs, mounted + job(FIVE_TRIES + create)));
@@ -128,7 +130,7 @@ record SystemdUnit(
    * RequiresMountsFor} for the backup disk, because systemd does not restart a unit whose
    * requirement has failed.
    */
-  private static String updater(String commands) {
+  private static String continuousBackupUnit(String commands) {
     return """
     # Written by 'toyctl service install'. The service of the store starts and stops the follower. It
     # runs as root, so the nodes cannot change the backups.
@@ -169,14 +171,14 @@ record SystemdUnit(
    * Parses the backup target from the text of the backup job's unit file. Version 1.2.0 wrote no
    * mount point into that file, so the mount point defaults to "/".
    */
-  static Optional<BackupShare> backupsIn(String text) {
+  static Optional<ServiceBackupTarget> backupsIn(String text) {
     Path mountPoint = Path.of(wordAfter(MOUNTED, text.replace("$$", "$")).orElse("/"));
     String bucket = wordAfter(BUCKET, text).orElse(null);
     return wordAfter(BACKUPS, text)
         .map(needed ->
             bucket == null
-                ? new BackupShare(needed, mountPoint, null)
-                : new BackupShare(bucket, mountPoint, Path.of(needed)));
+                ? new ServiceBackupTarget(needed, mountPoint, null)
+                : new ServiceBackupTarget(bucket, mountPoint, Path.of(needed)));
   }
 
   private static Optional<String> wordAfter(String key, String text) {
@@ -190,7 +192,7 @@ record SystemdUnit(
   private String text(Set<SystemdTimer> timers) {
     String wanted =
         timers.stream().map(timer -> " " + timer.timerFile()).collect(Collectors.joining())
-            + (backups == null ? "" : " " + FOLLOWER);
+            + (backups == null ? "" : " " + CONTINUOUS_BACKUP);
     String needed =
         Stream.concat(owned.stream(), Stream.of(settings, home, javaHome))
             .filter(Objects::nonNull)

@@ -31,8 +31,8 @@ public final class JoinHostCommand extends ToyctlCommand {
   @Override
   public Integer call() throws IOException, InterruptedException {
     String word = ShellWord.quoted(host);
-    HostArrival.NewHost joined =
-        new HostArrival(
+    HostAddition.NewHost joined =
+        new HostAddition(
                 context,
                 host,
                 "toyctl member join " + word,

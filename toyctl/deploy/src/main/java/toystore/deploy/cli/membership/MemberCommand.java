@@ -363,7 +363,7 @@ public final class MemberCommand {
         Members members = new Members(change(context, config).remove(removed, wait.deadline()));
         String done = NodePorts.isLocal(removed) ? " is removed and stopped" : " is removed";
         output.outcome(members, () -> members.text(removed.name() + done, removed.role()));
-        if (hasOtherHosts(config) && !ReplicaChange.reachesAllHosts(config, removed)) {
+        if (hasOtherHosts(config) && !ReplicaChange.spreadsAutomatically(config, removed)) {
           output.warn(
               "on each host, run this command and delete " + name + " from the settings file");
         }

@@ -86,9 +86,12 @@ public final class RecoverCommand extends ToyctlCommand {
         context.settings().load(USABLE_FILE, OWN_DIRECTORY, OWN_PORTS, RECORDED_REPLICAS);
     ClusterFile.requireNoEngineChange(data);
     new StartObstacles(data).requireOneHistory(config);
-    if (LastHost.isLeftBehind(config, data)) {
+    if (LastHost.hasOnlyLostReplicas(config, data)) {
       throw new ToyctlException(
-          ExitCode.USAGE, "this host", NodeChanges.LEFT_BEHIND, "toyctl backup create --stopped");
+          ExitCode.USAGE,
+          "this host",
+          NodeChanges.LOST_HOST_ADVICE,
+          "toyctl backup create --stopped");
     }
     LastHost host = new LastHost(config, data);
     var _ = NamedNodes.local(context, config, host.replicas().stream().map(Node::name).toList());

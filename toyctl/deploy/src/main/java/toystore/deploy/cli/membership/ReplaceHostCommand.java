@@ -36,8 +36,8 @@ public final class ReplaceHostCommand extends ToyctlCommand {
   public Integer call() throws IOException, InterruptedException {
     String old = ShellWord.quoted(oldHost);
     String added = ShellWord.quoted(newHost);
-    HostArrival.NewHost host =
-        new HostArrival(
+    HostAddition.NewHost host =
+        new HostAddition(
                 context,
                 newHost,
                 "toyctl member replace " + old + " " + added,

@@ -107,7 +107,7 @@ public final class RestartCommand extends ToyctlCommand {
   private List<ReadyNode> restart(Cluster cluster, List<Node> wanted)
       throws IOException, InterruptedException {
     List<ReadyNode> ready = new ArrayList<>();
-    for (List<Node> unit : cluster.restartUnits(wanted)) {
+    for (List<Node> unit : cluster.restartSets(wanted)) {
       ready.addAll(cluster.restart(unit, context.timeout(), wait.limit(), output::progress));
     }
     return ready;

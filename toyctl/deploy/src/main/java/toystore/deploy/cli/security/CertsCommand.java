@@ -110,7 +110,7 @@ public final class CertsCommand {
 
     public Issuer requireAuthority() {
       if (!authority.canIssue()) {
-        context.settings().requireCertificatesInPlace(config);
+        context.settings().requireCertificatesPresent(config);
         throw new ToyctlException(
             ExitCode.USAGE,
             "certificate authority",

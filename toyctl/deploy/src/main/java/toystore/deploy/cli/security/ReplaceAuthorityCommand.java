@@ -39,7 +39,7 @@ public final class ReplaceAuthorityCommand extends ToyctlCommand {
     CertsCommand.Issuer issuer = new CertsCommand.Issuer(context, new CertsCommand.Validity());
     Path file = issuer.files.authority();
     if (!issuer.authority.exists()) {
-      context.settings().requireCertificatesInPlace(issuer.config);
+      context.settings().requireCertificatesPresent(issuer.config);
       throw new ToyctlException(
           ExitCode.USAGE, file.toString(), "there is no authority to replace", "toyctl certs init");
     }

@@ -42,7 +42,7 @@ public final class TokenLogClient {
   private final Map<Node, RefusedCallException> refusals = new ConcurrentHashMap<>();
 
   /** Whether the request to any replica timed out in the most recent attempt. */
-  private volatile boolean silence;
+  private volatile boolean timedOut;
 
   public TokenLogClient(NodeClient client, List<Node> replicas, Duration timeout) {
     this.client = client;
@@ -66,7 +66,7 @@ public final class TokenLogClient {
         return Optional.of(listing.tokens());
       }
       boolean mayHaveThem =
-          wasRefusedWith(421) || wasRefusedWith(503) || (started && silence && !awaitsTakeover());
+          wasRefusedWith(421) || wasRefusedWith(503) || (started && timedOut && !awaitsTakeover());
       if (!mayHaveThem) {
         return Optional.empty();
       }
@@ -138,7 +138,7 @@ public final class TokenLogClient {
   private <A> @Nullable A askAll(CallRequest<?, A> request, Deadline deadline)
       throws InterruptedException {
     refusals.clear();
-    silence = false;
+    timedOut = false;
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       return threads
           .invokeAny(
@@ -168,7 +168,7 @@ public final class TokenLogClient {
       }
       throw e;
     } catch (HttpTimeoutException e) {
-      silence = true;
+      timedOut = true;
       throw e;
     }
   }

@@ -51,11 +51,11 @@ public enum AnswerField {
           .filter(at -> ends(at, likely) || answer.at(at).isFloatingPointNumber())
           .min(Comparator.comparing(at -> !ends(at, likely)));
     }
-    List<String> places = values.keySet().stream().filter(at -> !ends(at, UNRELATED)).toList();
-    return places.stream()
+    List<String> pointers = values.keySet().stream().filter(at -> !ends(at, UNRELATED)).toList();
+    return pointers.stream()
         .filter(at -> ends(at, likely))
         .findFirst()
-        .or(() -> places.reversed().stream().findFirst());
+        .or(() -> pointers.reversed().stream().findFirst());
   }
 
   private boolean fits(JsonNode value) {

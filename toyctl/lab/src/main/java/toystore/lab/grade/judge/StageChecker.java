@@ -105,7 +105,7 @@ public record StageChecker(StageHistory history) {
 
   private boolean hasSoldBefore(Call call) {
     return history
-        .successesBeside(call)
+        .successesInSamePhase(call)
         .anyMatch(other -> other.request() instanceof Buy && other.end() <= call.begin());
   }
 
@@ -119,7 +119,7 @@ public record StageChecker(StageHistory history) {
     if (kill == null || read.reply().timedOut()) {
       return whyFailed(read);
     }
-    List<ShopReply> others = history.successesBeside(read).map(Call::reply).toList();
+    List<ShopReply> others = history.successesInSamePhase(read).map(Call::reply).toList();
     boolean answers =
         kill.isOfAll()
             ? others.stream().anyMatch(reply -> !(reply instanceof InStock))
@@ -149,7 +149,7 @@ public record StageChecker(StageHistory history) {
     // leader had not lost that order.
     boolean shown =
         history
-            .successesBeside(second)
+            .successesInSamePhase(second)
             .anyMatch(read -> read.reply() instanceof Found && !contradicts(read, earlier, false));
     return shown ? UNKNOWN : forgotten;
   }

@@ -120,12 +120,13 @@ public record StageHistory(List<StageEvent> events) {
    * Returns the successful requests that ended in the same phase as the given call. Each kill and
    * each restart begins a new phase.
    */
-  Stream<Call> successesBeside(Call call) {
-    List<StageEvent> turns = events.stream().filter(e -> !(e instanceof Call)).toList();
+  Stream<Call> successesInSamePhase(Call call) {
+    List<StageEvent> killsAndRestarts = events.stream().filter(e -> !(e instanceof Call)).toList();
     return all(Call.class)
         .filter(other -> other.reply().succeeded())
-        .filter(
-            o -> turns.stream().allMatch(e -> (e.begin() <= o.end()) == (e.begin() <= call.end())));
+        .filter(o ->
+            killsAndRestarts.stream()
+                .allMatch(e -> (e.begin() <= o.end()) == (e.begin() <= call.end())));
   }
 
   /**

@@ -22,11 +22,11 @@ import toystore.lab.grade.judge.StageHistory.Sale;
  * @param left the replicas that are still running. The last one is expected to be the leader
  */
 public record SurvivorReads(StageHistory history, List<Sale> sales, List<String> left) {
-  public boolean showAll() {
+  public boolean allOrdersReturned() {
     return sales.stream().allMatch(this::isShown);
   }
 
-  public boolean showAny() {
+  public boolean anyOrderReturned() {
     return sales.stream().anyMatch(this::isShown);
   }
 

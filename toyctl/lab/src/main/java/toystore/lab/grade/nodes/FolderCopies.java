@@ -58,21 +58,25 @@ public final class FolderCopies implements AutoCloseable {
    */
   public FolderCopies(StoreFile file, Consumer<String> notes) throws IOException {
     String named = System.getenv().getOrDefault("TMPDIR", "");
-    Path place = Path.of(named.isEmpty() ? System.getProperty("java.io.tmpdir") : named);
-    if (!Files.isDirectory(place) || !Files.isWritable(place)) {
+    Path temporaryDirectory =
+        Path.of(named.isEmpty() ? System.getProperty("java.io.tmpdir") : named);
+    if (!Files.isDirectory(temporaryDirectory) || !Files.isWritable(temporaryDirectory)) {
       throw new ToyctlException(
-          ExitCode.USAGE, "TMPDIR", place + " is no directory in which you may write", null);
+          ExitCode.USAGE,
+          "TMPDIR",
+          temporaryDirectory + " is no directory in which you may write",
+          null);
     }
     this.file = file;
     this.notes = notes;
     original = file.folder().toRealPath();
-    root = Files.createTempDirectory(place, "toyctl-grade-").toRealPath();
+    root = Files.createTempDirectory(temporaryDirectory, "toyctl-grade-").toRealPath();
     built = root.resolve("built");
     current = root.resolve("store");
     Path program = Files.createFile(root.resolve("program"));
     if (!program.toFile().setExecutable(true) || !Files.isExecutable(program)) {
       notes.accept(
-          place
+          temporaryDirectory
               + " forbids programs (noexec), so none in the store's folder can start. Set TMPDIR to another directory.");
     }
   }

@@ -52,7 +52,7 @@ public final class GradedNodes implements AutoCloseable {
   private final StoreFile file;
   private final Path folder;
   private final Duration startLimit;
-  private Duration probation = Duration.ZERO;
+  private Duration gracePeriod = Duration.ZERO;
   private final Consumer<String> progress;
   private final Map<Node, List<ShellProcess>> runs = new LinkedHashMap<>();
 
@@ -93,8 +93,8 @@ public final class GradedNodes implements AutoCloseable {
    * Sets the grace period: how long a node must keep running after it has opened its port before it
    * is considered started.
    */
-  public void setProbation(Duration time) {
-    probation = time;
+  public void setGracePeriod(Duration time) {
+    gracePeriod = time;
   }
 
   /**
@@ -148,7 +148,8 @@ public final class GradedNodes implements AutoCloseable {
       boolean ended = !process.isRunning();
       process.close();
       boolean lacksPort =
-          IN_USE.matcher(process.output()).find() || (blocked && ended && !namesReason(process));
+          IN_USE.matcher(process.output()).find()
+              || (blocked && ended && !showsOtherCause(process));
       if (!mayRepeat || !lacksPort) {
         // This node may have failed because a node that was started earlier has exited over a port
         // in use. In that case, ended() throws LatePortFailure.
@@ -182,7 +183,7 @@ public final class GradedNodes implements AutoCloseable {
         return accepts;
       }
       accepts = port(node).accepts();
-      Thread.sleep(accepts ? POLL.plus(probation) : POLL);
+      Thread.sleep(accepts ? POLL.plus(gracePeriod) : POLL);
     }
     return false;
   }
@@ -191,7 +192,7 @@ public final class GradedNodes implements AutoCloseable {
    * Returns whether the exit code or the output of a failed process shows a cause other than a
    * blocked port. The shell exits with 126 or 127 if it cannot run a program.
    */
-  private static boolean namesReason(ShellProcess ended) {
+  private static boolean showsOtherCause(ShellProcess ended) {
     return ended.exitCode() == 126
         || ended.exitCode() == 127
         || STACK_TRACE.matcher(ended.output()).find()
@@ -213,8 +214,8 @@ public final class GradedNodes implements AutoCloseable {
    * Returns a node that has exited although the grader did not kill it, if there is one.
    *
    * @throws LatePortFailure if the node exited because a port was in use and no {@linkplain
-   *     #setProbation grace period} is set. With a grace period, {@link #start} could have noticed
-   *     the failure and retried
+   *     #setGracePeriod grace period} is set. With a grace period, {@link #start} could have
+   *     noticed the failure and retried
    */
   public Optional<Trouble> ended() {
     Optional<Trouble> ended =
@@ -222,7 +223,7 @@ public final class GradedNodes implements AutoCloseable {
             .filter(each -> !each.getValue().isRunning())
             .map(each -> trouble(each.getKey(), each.getValue()))
             .findFirst();
-    if (probation.isZero()
+    if (gracePeriod.isZero()
         && ended.filter(end -> IN_USE.matcher(end.lastLines().toString()).find()).isPresent()) {
       throw new LatePortFailure();
     }
@@ -248,9 +249,9 @@ public final class GradedNodes implements AutoCloseable {
   }
 
   /** Kills a node without waiting for its processes to exit. */
-  public void signal(Node node) {
+  public void killWithoutWaiting(Node node) {
     serving.computeIfPresent(node, (_, process) -> process.isRunning() ? null : process);
-    runsOf(node).forEach(ShellProcess::signal);
+    runsOf(node).forEach(ShellProcess::killWithoutWaiting);
   }
 
   /**
@@ -259,7 +260,7 @@ public final class GradedNodes implements AutoCloseable {
    * runs into it.
    */
   public void crash(Node node) throws InterruptedException {
-    signal(node);
+    killWithoutWaiting(node);
     Deadline deadline = Deadline.in(Duration.ofSeconds(1));
     while (port(node).accepts() && !deadline.passed()) {
       deadline.pause(Duration.ofMillis(2));
@@ -271,7 +272,7 @@ public final class GradedNodes implements AutoCloseable {
 
   /** Kills the nodes at the same time, and waits until their processes have exited. */
   public void kill(List<Node> nodes) {
-    nodes.forEach(this::signal);
+    nodes.forEach(this::killWithoutWaiting);
     nodes.stream()
         .map(this::runsOf)
         .filter(own -> !own.isEmpty())

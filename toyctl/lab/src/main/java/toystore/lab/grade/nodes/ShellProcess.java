@@ -122,11 +122,11 @@ final class ShellProcess implements AutoCloseable {
   }
 
   private void keepEnd(InputStream stream) {
-    char[] piece = new char[8192];
+    char[] buffer = new char[8192];
     try (Reader text = new InputStreamReader(stream, UTF_8)) {
-      for (int length = text.read(piece); length >= 0; length = text.read(piece)) {
+      for (int length = text.read(buffer); length >= 0; length = text.read(buffer)) {
         synchronized (output) {
-          output.append(piece, 0, length);
+          output.append(buffer, 0, length);
           output.delete(0, Math.max(0, output.length() - KEPT_CHARACTERS));
         }
       }
@@ -208,7 +208,7 @@ final class ShellProcess implements AutoCloseable {
    * Makes the wrapper script kill the command's process group, by closing the script's input. Does
    * not wait for the processes to exit.
    */
-  void signal() {
+  void killWithoutWaiting() {
     try {
       process.getOutputStream().close();
     } catch (IOException _) {
@@ -223,7 +223,7 @@ final class ShellProcess implements AutoCloseable {
   @Override
   public void close() {
     rememberProcesses();
-    signal();
+    killWithoutWaiting();
     Deadline deadline = Deadline.in(END_LIMIT);
     boolean interrupted = false;
     boolean alive = true;

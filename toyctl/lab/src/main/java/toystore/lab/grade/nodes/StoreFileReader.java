@@ -198,9 +198,9 @@ public final class StoreFileReader {
   }
 
   /** One mapping of the YAML file, with its location in the file for use in error messages. */
-  private record Keys(String place, Map<?, ? extends @Nullable Object> values) {
+  private record Keys(String location, Map<?, ? extends @Nullable Object> values) {
     ToyctlException error(String why) {
-      return new ToyctlException(ExitCode.USAGE, place, TextTable.printable(why), HINT);
+      return new ToyctlException(ExitCode.USAGE, location, TextTable.printable(why), HINT);
     }
 
     Keys only(String names) {
@@ -219,7 +219,7 @@ public final class StoreFileReader {
 
     Keys keys(String name, @Nullable Object value) {
       if (value instanceof Map<?, ?> map) {
-        return new Keys(place + ", " + name, map);
+        return new Keys(location + ", " + name, map);
       }
       throw error(name + " must consist of keys and values, as in {key: value}");
     }

@@ -52,7 +52,7 @@ class SurvivorReadsTest {
       }
     }
 
-    assertThat(reads().showAll()).as(story).isEqualTo(all);
+    assertThat(reads().allOrdersReturned()).as(story).isEqualTo(all);
     assertThat(reads().missingOrders()).as(story).hasSize(missing ? 1 : 0);
     assertThat(reads().wrongOrders()).isEmpty();
   }

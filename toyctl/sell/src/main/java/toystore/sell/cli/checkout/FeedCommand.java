@@ -59,12 +59,12 @@ public final class FeedCommand extends ToyctlCommand {
   }
 
   private int print(Sales sales) throws InterruptedException {
-    String place = "now".equals(after) ? sales.endOfFeed() : after;
-    List<FeedEvent> events = sales.feed(place).poll(FeedEvent.MAX_PAGE);
+    String cursor = "now".equals(after) ? sales.endOfFeed() : after;
+    List<FeedEvent> events = sales.feed(cursor).poll(FeedEvent.MAX_PAGE);
     if (events.isEmpty() && !follow) {
       output.noElements(Row.class, false);
     }
-    for (boolean first = true; follow || !events.isEmpty(); events = next(sales, place)) {
+    for (boolean first = true; follow || !events.isEmpty(); events = next(sales, cursor)) {
       if (events.isEmpty()) {
         Thread.sleep(PAUSE);
         continue;
@@ -75,15 +75,15 @@ public final class FeedCommand extends ToyctlCommand {
         break;
       }
       first = false;
-      place = events.getLast().id();
+      cursor = events.getLast().id();
     }
     return ExitCode.OK;
   }
 
-  private List<FeedEvent> next(Sales sales, @Nullable String place) throws InterruptedException {
+  private List<FeedEvent> next(Sales sales, @Nullable String cursor) throws InterruptedException {
     for (boolean warned = false; ; warned = true) {
       try {
-        return sales.feed(place).poll(FeedEvent.MAX_PAGE);
+        return sales.feed(cursor).poll(FeedEvent.MAX_PAGE);
       } catch (StoreException e) {
         if (!follow || !e.temporary()) {
           throw e;

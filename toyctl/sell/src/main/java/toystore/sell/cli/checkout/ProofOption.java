@@ -53,7 +53,7 @@ public final class ProofOption {
           || refusal.status() != OrderProof.MISSING) {
         throw e;
       }
-      return send(context, order, key, confirmedProof(context, order), write);
+      return send(context, order, key, askUserForProof(context, order), write);
     }
   }
 
@@ -70,7 +70,7 @@ public final class ProofOption {
 
   private record Found(String text, @Nullable String proof) {}
 
-  private static @Nullable String confirmedProof(CommandContext context, long order)
+  private static @Nullable String askUserForProof(CommandContext context, long order)
       throws IOException, InterruptedException {
     String what = "order " + order;
     ZoneId zone = context.clients().shownZone();

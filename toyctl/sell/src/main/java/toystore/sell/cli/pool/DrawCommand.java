@@ -47,7 +47,7 @@ final class DrawCommand extends ToyctlCommand {
       names = "--places",
       description =
           "List every checkout that has waited, in the recomputed order, with its secret id.")
-  private boolean listsPlaces;
+  private boolean listsPositions;
 
   @Option(
       names = "--lots",
@@ -57,7 +57,7 @@ final class DrawCommand extends ToyctlCommand {
 
   @Override
   public Integer call() throws InterruptedException {
-    if (listsPlaces && listsLots) {
+    if (listsPositions && listsLots) {
       throw usage("--lots", "cannot be combined with --places");
     }
     DrawCheck check = withStore(PoolReader.what(name), null, this::check);
@@ -68,18 +68,18 @@ final class DrawCommand extends ToyctlCommand {
     if (listsLots) {
       List<DrawCheck.Lot> lots = check.lots();
       output.rows(DrawCheck.Lot.class, lots, () -> DrawText.ofLots(lots, report));
-    } else if (listsPlaces) {
-      List<DrawCheck.Place> places = check.places();
-      output.rows(DrawCheck.Place.class, places, () -> DrawText.ofPlaces(places, report));
+    } else if (listsPositions) {
+      List<DrawCheck.Place> places = check.positions();
+      output.rows(DrawCheck.Place.class, places, () -> DrawText.ofPositions(places, report));
     } else {
       output.data(report, () -> DrawText.of(report));
     }
-    if ((listsLots || listsPlaces) && !output.isForPeople()) {
+    if ((listsLots || listsPositions) && !output.isForPeople()) {
       // Machine-readable rows do not include the findings that explain the exit code, so print the
       // findings as warnings.
       report.findings().forEach(finding -> output.warn(TextTable.printable(finding)));
     }
-    if (listsPlaces || (!listsLots && !report.findings().isEmpty())) {
+    if (listsPositions || (!listsLots && !report.findings().isEmpty())) {
       output.warn("the ids of checkouts are secrets; to publish the result, use --lots");
     }
     return switch (report.verdict()) {

@@ -29,7 +29,7 @@ final class DrawText {
 
   private DrawText() {}
 
-  static String ofPlaces(List<DrawCheck.Place> places, DrawCheck.Report report) {
+  static String ofPositions(List<DrawCheck.Place> places, DrawCheck.Report report) {
     TextTable table = new TextTable("PLACE", "CHECKOUT", "DRAW", "OUTCOME");
     places.forEach(p -> table.row(p.place(), p.checkout(), p.draw(), p.outcome()));
     return table.render() + "\n\n" + of(report);

@@ -128,7 +128,7 @@ public final class ProductChangeCommands {
       }
       Product full =
           setsRules() && output.isVerbose()
-              ? store.ifKnown(context.timeout(), shop -> Lookups.fullProduct(shop, name))
+              ? store.readOrNull(context.timeout(), shop -> Lookups.fullProduct(shop, name))
               : null;
       if (full != null) {
         output.say(StockCommands.Rules.inWords(full, change.restock() == RestockPolicy.AUTO));
@@ -143,7 +143,7 @@ public final class ProductChangeCommands {
     private SetupChange withClose(StoreCalls store, SetupChange setup) throws InterruptedException {
       Pool evening =
           setup.closesAtMs() == null && setup.described().startsAtMs() != null
-              ? store.ifKnown(context.timeout(), shop -> shop.sales().pool(name))
+              ? store.readOrNull(context.timeout(), shop -> shop.sales().pool(name))
               : null;
       return evening == null ? setup : setup.withClose(SetupWords.ms(evening.closesAt()));
     }
@@ -162,7 +162,7 @@ public final class ProductChangeCommands {
      */
     private void warnOfAdmitted(StoreCalls store, String evening) throws InterruptedException {
       AdmissionCount count =
-          store.ifKnown(context.timeout(), shop -> shop.sales().tickets().admitted(evening));
+          store.readOrNull(context.timeout(), shop -> shop.sales().tickets().admitted(evening));
       if (count != null && count.tickets() > 0) {
         output.warn(
             "the door has already admitted %s, and refuses an admitted ticket at the new time too; undo each admission at the door, or with 'toyctl ticket admit CODE --undo --at %s'"
@@ -184,7 +184,7 @@ public final class ProductChangeCommands {
               : !setup().equals(SetupChange.NONE) || changed.ownQuantity() != null;
       List<String> warnings =
           mayHinder
-              ? store.ifKnown(
+              ? store.readOrNull(
                   context.timeout(),
                   shop ->
                       Unbuyable.afterChange(
@@ -320,7 +320,7 @@ public final class ProductChangeCommands {
           context
               .clients()
               .store()
-              .ifKnown(context.timeout(), shop -> limitingPools(shop, product));
+              .readOrNull(context.timeout(), shop -> limitingPools(shop, product));
       return requireNonNullElse(warnings, List.of());
     }
 
@@ -460,7 +460,7 @@ public final class ProductChangeCommands {
       unprinted.clear();
       output.part(columns, changes, first, last, () -> table(changes).render());
       first = false;
-      return output.isRead();
+      return output.hasReader();
     }
 
     private static TextTable table(List<JsonNode> changes) {

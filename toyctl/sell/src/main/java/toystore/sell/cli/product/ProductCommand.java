@@ -85,7 +85,7 @@ public final class ProductCommand {
       CommandContext context, StoreCalls.StoreCall<List<Product>> read)
       throws InterruptedException {
     return context.output().isVerbose()
-        ? context.clients().store().ifKnown(FULL_VIEW_WAIT, read)
+        ? context.clients().store().readOrNull(FULL_VIEW_WAIT, read)
         : null;
   }
 

@@ -128,13 +128,13 @@ final class ImportEffects {
     // the store's settings disable all refills.
     if (was.isFinite(true) && !will.isFinite(true)) {
       say(row, "refills itself whenever it is sold out");
-      object(
+      addObjection(
           line,
           Risk.REFILLS,
           "'%s' would refill itself whenever it is sold out; empty its restock, or else add --allow-oversell"
               .formatted(row.name()));
     } else if (refillsUnasked(row, was, will)) {
-      object(
+      addObjection(
           line,
           Risk.REFILLS,
           "the file has none of '%s', but the store would refill it at once; give it the restock never, or else add --allow-oversell"
@@ -175,7 +175,7 @@ final class ImportEffects {
         || (isFree && (!countsSold || file.hasColumnsOfEventExport()))) {
       return;
     }
-    object(
+    addObjection(
         line,
         countsSold ? Risk.KEEPS_TOTAL : Risk.KEEPS_MORE,
         "'%s' has %s, but the file %s; to lower its stock, add %s, or else add --keep-quantities"
@@ -204,12 +204,12 @@ final class ImportEffects {
                 will.sold(),
                 reserved == 0 ? "" : reserved + " reserved, ",
                 Unlimited.shown(free)));
-    if ((was.hasPlaces() || will.hasPlaces())
+    if ((was.belongsToEvent() || will.belongsToEvent())
         && mode.quantities() != Quantities.TOTAL
         && will.sold() > 0
         && free > 0
         && !Unlimited.is(free)) {
-      object(
+      addObjection(
           line,
           Risk.SELLS_AGAIN,
           "'%s' would have %s, because the file's %s would come on top of %s sold; for %s in all use --set-totals, or else add --allow-oversell"
@@ -230,7 +230,7 @@ final class ImportEffects {
           change(from, to, hasQueue(was)) + " (so far: " + from.inWords(nowMs, mode.zone()) + ")");
       boolean byTimes = SaleWindow.own(will).reopens(SaleWindow.own(was), nowMs);
       if (byTimes || (moves && to.reopens(from, nowMs))) {
-        object(
+        addObjection(
             line,
             Risk.REOPENS,
             "'%s' %s, but with this file it %s; to keep it as it is, empty its %s, or else add --reopen"
@@ -275,7 +275,7 @@ final class ImportEffects {
    *
    * @throws toystore.settings.ConfigException for a setup that the catalog never accepts
    */
-  void judgeSetup(String fileName, List<String> changed) {
+  void checkSetup(String fileName, List<String> changed) {
     // Leave out the retired pools that the import reopens, so that they are checked like new pools.
     // With --reopen, the seller has already accepted that their old tickets become valid again.
     List<StoredProduct> earlier =
@@ -290,7 +290,7 @@ final class ImportEffects {
         StoredProduct.risks(after.values()).since(StoredProduct.risks(earlier), changed)) {
       int line = file.lines().getOrDefault(risk.name(), 1);
       if (risk.acceptable()) {
-        object(
+        addObjection(
             line,
             Risk.PASSES_POOL,
             risk.message() + "; correct the file, or else add --allow-oversell");
@@ -351,7 +351,7 @@ final class ImportEffects {
     consequences.add("'" + row.name() + "' " + fact);
   }
 
-  private void object(int line, Risk risk, String text) {
+  private void addObjection(int line, Risk risk, String text) {
     objections.add(new Objection(line, risk, text));
   }
 }

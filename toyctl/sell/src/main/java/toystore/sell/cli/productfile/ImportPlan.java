@@ -44,7 +44,7 @@ final class ImportPlan {
    * The maximum number of changes in one request. Changes that must be sent together (see {@link
    * TiedRows}) may exceed it. The size limit of a request body can allow fewer changes.
    */
-  private static final int PART = 200;
+  private static final int MAX_CHANGES_PER_REQUEST = 200;
 
   static final int MOST_NAMED = 20;
 
@@ -130,7 +130,7 @@ final class ImportPlan {
    * The pools whose queue is switched on only at the end of the import. Their products must first
    * leave other queues, because no product may use two queues.
    */
-  private final Set<String> lateQueues = new HashSet<>();
+  private final Set<String> deferredQueues = new HashSet<>();
 
   private final Map<String, StoredProduct> before;
 
@@ -157,7 +157,7 @@ final class ImportPlan {
     this.quantities = new ImportedQuantities(mode, content, warnings);
     Map<String, StoredProduct> unlisted = new LinkedHashMap<>(store);
     ProductCsv.Content resolved =
-        quantities.withWithheld(
+        quantities.withUnpublished(
             ImportedNames.resolve(file, content, store.keySet(), warnings), store);
     Map<String, Item> stored = new LinkedHashMap<>();
     store.forEach((name, known) -> stored.put(name, known.product()));
@@ -172,13 +172,13 @@ final class ImportPlan {
       } else {
         rows.add(
             ItemSetup.withDefaultClose(
-                quantities.withoutInvented(row, resolved, store.get(row.name())),
+                quantities.withoutPlaceholders(row, resolved, store.get(row.name())),
                 stored.get(row.name())));
       }
     }
     ItemSetup.check(file, rows, resolved.lines(), stored, retired);
     checkOpenings(file, rows, resolved.lines());
-    findLateQueues(rows, stored, retired);
+    findDeferredQueues(rows, stored, retired);
     for (Item item :
         rows.stream()
             .sorted(Comparator.comparingInt(row -> phase(row, stored.get(row.name()))))
@@ -225,7 +225,7 @@ final class ImportPlan {
           quantities.isEvent(store.get(row.name())));
     }
     Set<String> listed = rows.stream().map(Item::name).collect(Collectors.toSet());
-    effects.judgeSetup(file, rows.stream().map(Item::name).toList());
+    effects.checkSetup(file, rows.stream().map(Item::name).toList());
     unbuyable =
         Unbuyable.warnings(
             after, listed, name -> !store.containsKey(name) || retired.contains(name), mode.zone());
@@ -263,7 +263,7 @@ final class ImportPlan {
    * would otherwise use two queues for a while. The catalog never allows that, not even between two
    * requests of an import.
    */
-  private void findLateQueues(List<Item> rows, Map<String, Item> stored, Set<String> retired) {
+  private void findDeferredQueues(List<Item> rows, Map<String, Item> stored, Set<String> retired) {
     Map<String, Item> listed = rows.stream().collect(Collectors.toMap(Item::name, row -> row));
     for (Item product : stored.values()) {
       List<String> queues =
@@ -272,7 +272,7 @@ final class ImportPlan {
               .filter(pool -> mayHaveQueue(stored.get(pool), listed.get(pool)))
               .toList();
       if (queues.size() > 1 && !retired.contains(product.name())) {
-        queues.stream().filter(pool -> !hasQueue(stored.get(pool))).forEach(lateQueues::add);
+        queues.stream().filter(pool -> !hasQueue(stored.get(pool))).forEach(deferredQueues::add);
       }
     }
   }
@@ -444,7 +444,7 @@ final class ImportPlan {
     ProductChange all =
         SetupWords.withRules(
             SetupWords.withSetup(change, setup), item.restock(), item.limit(), mode.mayOversell());
-    return lateQueues.contains(item.name()) ? all.withQueue(false) : all;
+    return deferredQueues.contains(item.name()) ? all.withQueue(false) : all;
   }
 
   private void differ(Item item, Kind kind, Object from, Object to) {
@@ -523,13 +523,13 @@ final class ImportPlan {
       }
       parts.add(part);
     }
-    lateQueues.forEach(pool -> parts.add(List.of(ProductChange.set(pool).withQueue(true))));
+    deferredQueues.forEach(pool -> parts.add(List.of(ProductChange.set(pool).withQueue(true))));
     List<List<ProductChange>> requests = new ArrayList<>();
     int bytes = 0;
     for (List<ProductChange> part : parts) {
       int size = ApiJson.write(part).length;
       if (requests.isEmpty()
-          || requests.getLast().size() + part.size() > PART
+          || requests.getLast().size() + part.size() > MAX_CHANGES_PER_REQUEST
           || bytes + size > maxBodyBytes) {
         requests.add(new ArrayList<>());
         bytes = ENVELOPE_BYTES;

@@ -61,7 +61,7 @@ final class ImportedQuantities {
    * number that is left.
    */
   boolean isEvent(@Nullable StoredProduct known) {
-    return isEventFile || (known != null && known.hasPlaces());
+    return isEventFile || (known != null && known.belongsToEvent());
   }
 
   /**
@@ -69,7 +69,7 @@ final class ImportedQuantities {
    * store but unpublished in the exporting shop, such as a draft. If the file also has a published
    * product with the same name, that product's row is used instead.
    */
-  ProductCsv.Content withWithheld(ProductCsv.Content file, Map<String, StoredProduct> store) {
+  ProductCsv.Content withUnpublished(ProductCsv.Content file, Map<String, StoredProduct> store) {
     if (file.shopRows().values().stream().noneMatch(ShopRow::isWithheld)) {
       return file;
     }
@@ -101,7 +101,7 @@ final class ImportedQuantities {
    * yields placeholders for a product that the shop sells without limit. This store may have a real
    * count of that product, so it keeps its stock.
    */
-  Item withoutInvented(Item row, ProductCsv.Content file, @Nullable StoredProduct known) {
+  Item withoutPlaceholders(Item row, ProductCsv.Content file, @Nullable StoredProduct known) {
     ShopRow shopRow = file.shopRows().get(file.lines().get(row.name()));
     if (known == null || shopRow == null || shopRow.invented().isEmpty()) {
       return row;
@@ -153,7 +153,7 @@ final class ImportedQuantities {
       return false;
     }
     boolean hasSold = finiteSold(item, known) > 0;
-    couldOversell |= hasSold && known.hasPlaces();
+    couldOversell |= hasSold && known.belongsToEvent();
     if (hasSold && isEvent(known) && item.quantity() == known.total()) {
       return false;
     }
@@ -197,7 +197,7 @@ final class ImportedQuantities {
     }
     if (mode.quantities() == Quantities.TOTAL
         && known != null
-        && known.hasPlaces()
+        && known.belongsToEvent()
         && known.sold() > sold) {
       warnings.add(
           "a product that refills itself has no total, so the file's quantity comes on top of its sales; set its restock to never",

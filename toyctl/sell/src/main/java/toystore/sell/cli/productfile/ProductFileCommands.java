@@ -185,7 +185,7 @@ public final class ProductFileCommands {
         rows.requireNone();
       } catch (ConfigException e) {
         if (!dryRun) {
-          String remedy = again(meant(open)) + " --dry-run";
+          String remedy = again(likelyQuantities(open)) + " --dry-run";
           throw ProductFileReader.invalid("nothing was changed", remedy, e);
         }
         String.valueOf(e.getMessage())
@@ -198,7 +198,7 @@ public final class ProductFileCommands {
      * Guesses from the objections how the user meant the file's quantities, so that the error can
      * suggest the matching option.
      */
-    private Quantities meant(List<Objection> objections) {
+    private Quantities likelyQuantities(List<Objection> objections) {
       List<Risk> risks = objections.stream().map(Objection::risk).toList();
       if (risks.contains(Risk.SELLS_AGAIN) || risks.contains(Risk.KEEPS_TOTAL)) {
         return Quantities.TOTAL;
@@ -267,7 +267,7 @@ public final class ProductFileCommands {
     private String again(Quantities quantities) {
       return "toyctl product import "
           + ShellWord.quoted(file.toString())
-          + options.typed()
+          + options.asArguments()
           + quantities.option
           + (reopen ? " --reopen" : "")
           + (allowOversell ? " --allow-oversell" : "");

@@ -80,7 +80,7 @@ record StoredProduct(
    * Returns whether this is a pool, or a product that uses a pool or has a sale time. The quantity
    * of any other product may simply be a count of the goods on a shelf.
    */
-  boolean hasPlaces() {
+  boolean belongsToEvent() {
     return product.pool() || !setup().with(Description.NONE).equals(ItemSetup.PLAIN);
   }
 
@@ -290,10 +290,11 @@ record StoredProduct(
     Stock.Report report =
         catalog.read(Deadline.in(hasOthers || setsTotals ? context.timeout() : SHORT_WAIT));
     if (report != null) {
-      List<String> unsure = unsure(report, items, setsQuantities);
-      if (!unsure.isEmpty()) {
-        long records = records(config, client);
-        report = catalog.awaitSettled(report, unsure, records, Deadline.in(SETTLE_WAIT));
+      List<String> unsettledNames = unsettledNames(report, items, setsQuantities);
+      if (!unsettledNames.isEmpty()) {
+        long journalLength = journalLength(config, client);
+        report =
+            catalog.awaitSettled(report, unsettledNames, journalLength, Deadline.in(SETTLE_WAIT));
       }
       report.stock().forEach(s -> all.put(s.name(), of(s, all.get(s.name()))));
     } else if (setsTotals) {
@@ -336,7 +337,7 @@ record StoredProduct(
    * Returns the names of the products whose stock the import sets and that have held or reserved
    * units. These units may already be sold without the catalog knowing it yet.
    */
-  private static List<String> unsure(
+  private static List<String> unsettledNames(
       Stock.Report report, List<Item> items, boolean setsQuantities) {
     Set<String> listed =
         items.stream().map(item -> NameAppearance.of(item.name())).collect(Collectors.toSet());
@@ -348,7 +349,8 @@ record StoredProduct(
   }
 
   /** Returns the number of records in the journal, or 0 if no order leader answers. */
-  private static long records(StoreConfig config, NodeClient client) throws InterruptedException {
+  private static long journalLength(StoreConfig config, NodeClient client)
+      throws InterruptedException {
     try {
       return OrderFence.append(config, client, SHORT_WAIT, Deadline.in(SHORT_WAIT)).records();
     } catch (ToyctlException _) {

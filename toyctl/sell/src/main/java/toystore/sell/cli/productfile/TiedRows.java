@@ -29,14 +29,14 @@ final class TiedRows {
    * A union-find structure of the tied rows. It maps each name to its parent. The root represents a
    * set of tied rows, and maps to itself.
    */
-  private final Map<String, String> leads = new HashMap<>();
+  private final Map<String, String> parents = new HashMap<>();
 
   TiedRows(Map<String, StoredProduct> before, Map<String, StoredProduct> after) {
     this.before = before;
     this.after = after;
     before.forEach((name, was) -> {
       if (was.product().pool() && SetupRisks.concernsUsers(was.stock(), row(name).stock())) {
-        leads.put(name, name);
+        parents.put(name, name);
       }
     });
     for (String name : after.keySet()) {
@@ -65,7 +65,7 @@ final class TiedRows {
     for (String name : changed) {
       // A row whose sale setup stays the same can be sent alone, because a new price or quantity
       // cannot make the setup risky.
-      if (leads.containsKey(name) && !hasSameSetup(name)) {
+      if (parents.containsKey(name) && !hasSameSetup(name)) {
         tied.computeIfAbsent(group(name), _ -> new ArrayList<>()).add(name);
       } else {
         (row(name).product().pool() ? pools : products).add(List.of(name));
@@ -76,18 +76,18 @@ final class TiedRows {
 
   /** Ties a row to a pool, if that pool already belongs to a set of tied rows. */
   private void tie(String name, String pool) {
-    if (leads.containsKey(pool)) {
-      leads.put(group(name), group(pool));
+    if (parents.containsKey(pool)) {
+      parents.put(group(name), group(pool));
     }
   }
 
   private String group(String name) {
     String group = name;
-    while (!leads.getOrDefault(group, group).equals(group)) {
-      group = requireNonNull(leads.get(group));
+    while (!parents.getOrDefault(group, group).equals(group)) {
+      group = requireNonNull(parents.get(group));
     }
     // Path compression: the next search for this name reaches the root directly.
-    leads.put(name, group);
+    parents.put(name, group);
     return group;
   }
 

@@ -18,7 +18,7 @@ import toystore.toyctl.cli.context.Plural;
 
 /**
  * Warns of products that nobody can ever buy with their current settings. It also adds the warnings
- * of {@link GuestPlaces}, about seats for guests that the public can buy.
+ * of {@link GuestSeats}, about seats for guests that the public can buy.
  */
 public final class Unbuyable {
   /**
@@ -84,7 +84,7 @@ public final class Unbuyable {
         warnings.add("nobody can buy with these settings", name, why);
       }
     });
-    GuestPlaces.check(store, names, warnings);
+    GuestSeats.check(store, names, warnings);
     return warnings.lines();
   }
 

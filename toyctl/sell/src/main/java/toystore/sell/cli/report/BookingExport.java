@@ -31,7 +31,7 @@ final class BookingExport {
       page.items().forEach(row -> (row.kind().equals(Booking.PAYOUT) ? payouts : others).add(row));
       print(others);
       after = page.next();
-    } while (after != null && output.isRead());
+    } while (after != null && output.hasReader());
     print(payouts);
     if (first) {
       output.noElements(Booking.class, true);

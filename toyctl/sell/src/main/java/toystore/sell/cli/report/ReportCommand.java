@@ -77,7 +77,7 @@ public final class ReportCommand extends ToyctlCommand {
       String header = (byDay ? "day," : "") + "name,sold,cancelled,revenue,refunded,net";
       output.dataOrCsv(rows, output.csvForm().text(List.of(List.of(header.split(",", -1)))));
     }
-    for (int at = 0; at < rows.size() && output.isRead(); at += PART) {
+    for (int at = 0; at < rows.size() && output.hasReader(); at += PART) {
       int end = Math.min(at + PART, rows.size());
       output.part(List.of(), rows.subList(at, end), at == 0, end == rows.size(), () -> "");
     }

@@ -26,7 +26,7 @@ import toystore.toyctl.cluster.TicketText;
  * its pool, or after the product if the tickets use no pool.
  */
 final class DoorCommands {
-  private static final String PLACE =
+  private static final String DOOR_HELP =
       "The pool, such as Friday, or the product if its tickets use no pool.";
 
   private DoorCommands() {}
@@ -42,7 +42,7 @@ final class DoorCommands {
     @Parameters(paramLabel = "CODE", description = TicketCommand.CODE)
     private String code = "";
 
-    @Option(names = "--at", required = true, paramLabel = "PLACE", description = PLACE)
+    @Option(names = "--at", required = true, paramLabel = "PLACE", description = DOOR_HELP)
     private String at = "";
 
     @Option(
@@ -62,11 +62,11 @@ final class DoorCommands {
                   undo
                       ? sales.tickets().undo(code, at, key.value())
                       : sales.tickets().admit(code, at, key.value()));
-      String place = ProductName.canonical(at);
-      output.outcome(ticket, () -> text(ticket, place));
+      String door = ProductName.canonical(at);
+      output.outcome(ticket, () -> text(ticket, door));
       // For a repeated idempotency key, the store changes nothing and returns the ticket's current
       // state. Warn if that state is the opposite of what this command asked for.
-      if (ticket.admissions().stream().anyMatch(made -> made.at().equals(place)) == undo) {
+      if (ticket.admissions().stream().anyMatch(made -> made.at().equals(door)) == undo) {
         output.warn(
             "this key was used before, and the "
                 + (undo ? "ticket was admitted again" : "admission was undone")
@@ -75,14 +75,14 @@ final class DoorCommands {
       return ExitCode.OK;
     }
 
-    private String text(Ticket ticket, String place) {
+    private String text(Ticket ticket, String door) {
       return TextTable.printable(
           "%s (%s): %s at %s, %s"
               .formatted(
                   TicketText.name(ticket),
                   ticket.name(),
                   undo ? "admission undone" : "admitted",
-                  place,
+                  door,
                   Plural.of(requireNonNullElse(ticket.places(), 1), "place", "places")));
     }
   }
@@ -92,7 +92,7 @@ final class DoorCommands {
       name = "count",
       description = "Shows how many tickets are admitted at a place now, and their places.")
   static final class CountCommand extends ToyctlCommand {
-    @Option(names = "--at", required = true, paramLabel = "PLACE", description = PLACE)
+    @Option(names = "--at", required = true, paramLabel = "PLACE", description = DOOR_HELP)
     private String at = "";
 
     @Mixin private final WatchOption watch = new WatchOption();

@@ -102,7 +102,7 @@ public final class TicketCommand {
       if (page.items().isEmpty() && !(output.isQuiet() && output.isForPeople())) {
         output.rows(Ticket.class, List.of(), () -> table(List.of(), context.clients().shownZone()));
       }
-      for (boolean first = true; !page.items().isEmpty() && output.isRead(); first = false) {
+      for (boolean first = true; !page.items().isEmpty() && output.hasReader(); first = false) {
         List<Ticket> rows = page.items();
         page = page.next() == null ? new Page<>(List.of(), null) : read(tickets, page.next());
         output.part(List.of(), rows, first, page.items().isEmpty(), () -> text(rows));

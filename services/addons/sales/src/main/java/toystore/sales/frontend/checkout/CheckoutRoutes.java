@@ -53,7 +53,7 @@ public record CheckoutRoutes(
 
   private CheckoutRequest.Create basket(ServerRequest request) throws Exception {
     byte[] body = BodyFields.receive(request, MAX_BASKET_BYTES);
-    return baskets.inTurn(body, 1, () -> basket(request, body));
+    return baskets.runLimited(body, 1, () -> basket(request, body));
   }
 
   private static CheckoutRequest.Create basket(ServerRequest request, byte[] bytes) {

@@ -18,10 +18,10 @@ import toystore.internal.stored.checkout.CheckoutRequest;
 import toystore.internal.stored.checkout.CheckoutRow;
 import toystore.internal.time.Deadline;
 import toystore.node.failure.OverloadedException;
+import toystore.node.overload.ConnectionState;
 import toystore.node.overload.Cost;
 import toystore.node.overload.KnownSizes;
 import toystore.node.overload.MemoryBudget;
-import toystore.node.overload.Visit;
 import toystore.node.rpc.DeadlineItem;
 import toystore.node.rpc.LeaderClient;
 import toystore.sales.message.SalesCalls;
@@ -96,7 +96,7 @@ public final class CheckoutSender implements AutoCloseable {
       throw new OverloadedException("too many large baskets wait");
     }
     try {
-      Deadline deadline = Visit.current().deadline(timeout);
+      Deadline deadline = ConnectionState.current().deadline(timeout);
       CheckoutAnswer answer = forward(request, proof, deadline);
       return answer instanceof CheckoutAnswer.Lapsed
               && request instanceof CheckoutRequest.Confirm confirm
@@ -115,7 +115,7 @@ public final class CheckoutSender implements AutoCloseable {
           case CheckoutRequest.Create _, CheckoutRequest.Purchase _ -> newCheckouts;
           case CheckoutRequest.Confirm _, CheckoutRequest.Extend _ -> logOnly;
           case CheckoutRequest.Cancel cancel -> cancel.restock() ? followUps : logOnly;
-          case CheckoutRequest.Release _, CheckoutRequest.Retake _, CheckoutRequest.Swap _ ->
+          case CheckoutRequest.Release _, CheckoutRequest.Retake _, CheckoutRequest.Exchange _ ->
               followUps;
         };
     return lane.decide(

@@ -27,14 +27,15 @@ public record ExchangeRoute(CheckoutRoutes sales) implements Handler {
   @Override
   public void handle(ServerRequest request, ServerResponse response) throws Exception {
     byte[] body = BodyFields.receive(request, CheckoutRoutes.MAX_BASKET_BYTES);
-    CheckoutRequest.Swap swap = sales.baskets().inTurn(body, 1, () -> read(request, body));
-    CheckoutAnswer answer = sales.leader().decide(swap, ProofHeader.of(request));
+    CheckoutRequest.Exchange exchangeRequest =
+        sales.baskets().runLimited(body, 1, () -> read(request, body));
+    CheckoutAnswer answer = sales.leader().decide(exchangeRequest, ProofHeader.of(request));
     if (!(answer instanceof CheckoutAnswer.Done done)) {
       throw sales.refusals().error(answer);
     }
     Refund old = requireNonNull(done.exchanged()).view();
     Checkout now = done.view();
-    BigDecimal byCard = BigDecimal.valueOf(requireNonNullElse(swap.byCard(), 0L), 2);
+    BigDecimal byCard = BigDecimal.valueOf(requireNonNullElse(exchangeRequest.byCard(), 0L), 2);
     CheckoutRoutes.send(
         request,
         response,
@@ -42,13 +43,13 @@ public record ExchangeRoute(CheckoutRoutes sales) implements Handler {
         done.replayed());
   }
 
-  private static CheckoutRequest.Swap read(ServerRequest request, byte[] bytes) {
+  private static CheckoutRequest.Exchange read(ServerRequest request, byte[] bytes) {
     BodyFields body =
         BodyFields.parse(
             bytes, "units", "lines", "expected_difference", "paid_by", "by_card", "if_unused");
     long order = RequestParameters.orderNumber(request);
     JsonNode units = body.list("units", Refund.MAX_UNITS);
-    return new CheckoutRequest.Swap(
+    return new CheckoutRequest.Exchange(
         IdempotencyKey.requiredId(request, order + ApiPaths.EXCHANGES),
         order,
         CancellationBody.units(units, units.size()),

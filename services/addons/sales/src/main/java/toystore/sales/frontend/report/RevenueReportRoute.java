@@ -110,7 +110,7 @@ public record RevenueReportRoute(RevenueReports reports, String zone) {
       throws Exception {
     String asked = request.path().path() + "?" + request.query().rawValue();
     Snapshot report =
-        reports.read(query, totals -> snapshot(asked + " " + totals.place(), rows.apply(totals)));
+        reports.read(query, totals -> snapshot(asked + " " + totals.cursor(), rows.apply(totals)));
     try {
       response.header(HeaderNames.CACHE_CONTROL, "no-store");
       response.header(HeaderNames.ETAG, report.tag());

@@ -42,12 +42,12 @@ public final class RevenueReports {
   private static final int MAX_KEPT_ROWS = 300_000;
 
   /** A cached report, which may still be incomplete. Its monitor guards the totals. */
-  private static final class Kept {
+  private static final class CachedReport {
     final RevenueTotals totals;
     volatile int rows;
     volatile boolean wasComplete;
 
-    Kept(SalesQuery.By by) {
+    CachedReport(SalesQuery.By by) {
       totals = new RevenueTotals(by, MAX_ROWS);
     }
   }
@@ -69,7 +69,7 @@ public final class RevenueReports {
    * The cached reports, least recently used first. Guarded by this. The references are soft, so
    * that the JVM can reclaim the memory during a rush of buyers.
    */
-  private final SequencedMap<SalesQuery, SoftReference<Kept>> kept = new LinkedHashMap<>();
+  private final SequencedMap<SalesQuery, SoftReference<CachedReport>> kept = new LinkedHashMap<>();
 
   /**
    * Creates an empty cache of reports.
@@ -98,7 +98,7 @@ public final class RevenueReports {
             new Cost(query, ByteBudget.BYTES),
             deadline,
             () -> {
-              Kept report = findOrBegin(query);
+              CachedReport report = findOrBegin(query);
               synchronized (report) {
                 catchUp(query, report, deadline);
                 return use.apply(report.totals);
@@ -106,12 +106,12 @@ public final class RevenueReports {
             });
   }
 
-  private void catchUp(SalesQuery query, Kept report, Deadline deadline) throws Exception {
-    RevenuePage page = fetch(query, report.totals.place(), deadline);
+  private void catchUp(SalesQuery query, CachedReport report, Deadline deadline) throws Exception {
+    RevenuePage page = fetch(query, report.totals.cursor(), deadline);
     while (!page.last()) {
       // The replica reads the next page while this thread adds the present one.
-      String place = page.place();
-      Future<RevenuePage> ahead = begin(() -> fetch(query, place, deadline));
+      String cursor = page.place();
+      Future<RevenuePage> ahead = begin(() -> fetch(query, cursor, deadline));
       add(query, report, page);
       try {
         page = resultOf(ahead);
@@ -139,17 +139,17 @@ public final class RevenueReports {
     }
   }
 
-  private void add(SalesQuery query, Kept report, RevenuePage page) {
+  private void add(SalesQuery query, CachedReport report, RevenuePage page) {
     report.totals.add(page);
     report.rows = report.totals.size();
     report.wasComplete = page.last() || (report.wasComplete && !page.begins());
     keep(query, report);
   }
 
-  private RevenuePage fetch(SalesQuery query, @Nullable String place, Deadline deadline)
+  private RevenuePage fetch(SalesQuery query, @Nullable String cursor, Deadline deadline)
       throws IOException, InterruptedException {
     RevenuePage page =
-        replicas.readFromFollower(pages.with(SalesCalls.ReportPage.of(query, place)), deadline);
+        replicas.readFromFollower(pages.with(SalesCalls.ReportPage.of(query, cursor)), deadline);
     String first = page.firstDay();
     if (first != null) {
       throw ApiException.withField(410, RevenuePage.ARCHIVED + first, "first_day", first);
@@ -158,20 +158,20 @@ public final class RevenueReports {
   }
 
   private synchronized boolean wasComplete(SalesQuery query) {
-    Kept report = find(query);
+    CachedReport report = find(query);
     return report != null && report.wasComplete;
   }
 
-  private synchronized Kept findOrBegin(SalesQuery query) {
-    return requireNonNullElseGet(find(query), () -> new Kept(query.by()));
+  private synchronized CachedReport findOrBegin(SalesQuery query) {
+    return requireNonNullElseGet(find(query), () -> new CachedReport(query.by()));
   }
 
-  private @Nullable Kept find(SalesQuery query) {
-    SoftReference<Kept> reference = kept.get(query);
+  private @Nullable CachedReport find(SalesQuery query) {
+    SoftReference<CachedReport> reference = kept.get(query);
     return reference == null ? null : reference.get();
   }
 
-  private synchronized void keep(SalesQuery query, Kept report) {
+  private synchronized void keep(SalesQuery query, CachedReport report) {
     kept.putLast(query, new SoftReference<>(report));
     while (kept.size() > MAX_KEPT || keptRows() > MAX_KEPT_ROWS) {
       kept.pollFirstEntry();

@@ -42,7 +42,7 @@ final class RevenueTotals {
    */
   private long droppedFrom = Long.MAX_VALUE;
 
-  private @Nullable String place;
+  private @Nullable String cursor;
 
   RevenueTotals(SalesQuery.By by, int maxRows) {
     this.by = by;
@@ -50,8 +50,8 @@ final class RevenueTotals {
   }
 
   /** Returns the cursor at which the next page begins, or null if no page has been added yet. */
-  @Nullable String place() {
-    return place;
+  @Nullable String cursor() {
+    return cursor;
   }
 
   int size() {
@@ -84,7 +84,7 @@ final class RevenueTotals {
       }
       rows.removeIf(row -> row.day() >= droppedFrom);
     }
-    place = page.place();
+    cursor = page.place();
   }
 
   private RevenueSum newRow(long day, String name) {

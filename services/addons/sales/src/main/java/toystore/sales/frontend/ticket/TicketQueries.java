@@ -54,7 +54,8 @@ public record TicketQueries(JournalQueries journal) {
 
   public void count(ServerRequest request, ServerResponse response) throws Exception {
     RequestParameters.allowOnly(request, "at");
-    String at = TicketRoutes.place(requireNonNullElse(RequestParameters.text(request, "at"), ""));
+    String at =
+        TicketRoutes.checkDoorName(requireNonNullElse(RequestParameters.text(request, "at"), ""));
     journal.relay(request, response, SalesCalls.ADMISSIONS.with(new SalesCalls.Door(at)), "at");
   }
 }

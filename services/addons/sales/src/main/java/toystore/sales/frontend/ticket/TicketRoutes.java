@@ -40,7 +40,7 @@ public record TicketRoutes(TicketSender leader, DoorMetrics metrics, int maxBody
   private TicketRequest.Scan scan(ServerRequest request) {
     BodyFields body = BodyFields.read(request, maxBodyBytes, "code", "at", "undo", "admission");
     UUID keyId = IdempotencyKey.id(request, ApiPaths.ADMISSIONS);
-    String at = place(body.text("at"));
+    String at = checkDoorName(body.text("at"));
     boolean undo = body.isSet("undo");
     String admission = body.optionalText("admission", MAX_TIME);
     if (admission != null && !undo) {
@@ -50,7 +50,7 @@ public record TicketRoutes(TicketSender leader, DoorMetrics metrics, int maxBody
     return new TicketRequest.Scan(keyId, code, at, undo, IdentifiedClient.currentName(), admission);
   }
 
-  static String place(String at) {
+  static String checkDoorName(String at) {
     try {
       return InputLimits.checkName(at);
     } catch (ApiException e) {

@@ -11,8 +11,8 @@ import toystore.frontend.leader.WriteSender;
 import toystore.internal.id.OrderProof;
 import toystore.internal.stored.checkout.ByteBudget;
 import toystore.internal.time.Deadline;
+import toystore.node.overload.ConnectionState;
 import toystore.node.overload.Cost;
-import toystore.node.overload.Visit;
 import toystore.node.rpc.DeadlineItem;
 import toystore.node.rpc.LeaderClient;
 import toystore.sales.message.SalesCalls;
@@ -44,7 +44,9 @@ public final class TicketSender implements AutoCloseable {
   TicketAnswer decide(TicketRequest request, @Nullable OrderProof proof)
       throws InterruptedException {
     return batches.decide(
-        new ProvenWrite<>(request, proof), request.keyId(), Visit.current().deadline(timeout));
+        new ProvenWrite<>(request, proof),
+        request.keyId(),
+        ConnectionState.current().deadline(timeout));
   }
 
   private final class Batches extends WriteSender<TicketRequest, TicketAnswer> {

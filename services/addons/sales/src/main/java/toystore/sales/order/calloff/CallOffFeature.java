@@ -65,7 +65,7 @@ public record CallOffFeature(JournalBook journal) implements OrderFeature {
   public void continueRestore(JournalWriter writer) {
     for (long first : journal.list(ALL, -1, Integer.MAX_VALUE)) {
       String pool = ((PoolCalledOff) journal.entry(first)).pool();
-      long newest = journal.value(PoolCalledOff.withLabel(PoolCalledOff.label(pool)));
+      long newest = journal.value(PoolCalledOff.indexId(PoolCalledOff.label(pool)));
       if (newest < journal.lastRestore()
           && journal.entry(newest) instanceof PoolCalledOff last
           && last.runs()) {
@@ -77,7 +77,7 @@ public record CallOffFeature(JournalBook journal) implements OrderFeature {
   }
 
   private boolean payOut(PayoutMessage request, JournalWriter writer) {
-    long owed = journal.value(PaidOut.of(request.order()));
+    long owed = journal.value(PaidOut.indexId(request.order()));
     long byCard = requireNonNullElse(request.byCard(), 0L);
     if (owed <= byCard || journal.byKey(request.keyId()) != null) {
       return false;
@@ -96,19 +96,19 @@ public record CallOffFeature(JournalBook journal) implements OrderFeature {
   public void index(JournalRecord record, Map<UUID, Long> values, List<UUID> lists) {
     switch (record.entry()) {
       case PoolCalledOff step -> {
-        UUID name = PoolCalledOff.withLabel(PoolCalledOff.label(step.pool()));
+        UUID name = PoolCalledOff.indexId(PoolCalledOff.label(step.pool()));
         values.put(name, record.number());
         if (step.first() == record.number()) {
           lists.addAll(List.of(name, ALL));
         }
       }
       case OrderCancelled made when made.isOwed() -> {
-        UUID name = PaidOut.of(made.cancellation().orderNumber());
+        UUID name = PaidOut.indexId(made.cancellation().orderNumber());
         values.put(name, journal.value(name) + made.cents());
       }
       case PaidOut paid -> {
-        values.put(PaidOut.of(paid.order()), 0L);
-        lists.addAll(List.of(PaidOut.of(paid.order()), PaidOut.ALL));
+        values.put(PaidOut.indexId(paid.order()), 0L);
+        lists.addAll(List.of(PaidOut.indexId(paid.order()), PaidOut.ALL));
       }
       default -> {}
     }

@@ -74,7 +74,7 @@ record CallOffPlan(
    * orders, which can take long. It may if the seller has made a choice (how to refund) for every
    * product found so far, and no choice is for an unknown product.
    */
-  boolean hurries(PoolSurvey survey) {
+  boolean closesEarly(PoolSurvey survey) {
     return begins()
         && !request.dryRun()
         && unknownProduct(survey) == null
@@ -83,7 +83,7 @@ record CallOffPlan(
 
   /**
    * Returns the next step. The survey must have read to the end of the journal, unless {@link
-   * #hurries} returned true.
+   * #closesEarly} returned true.
    *
    * @throws ApiException with status 400 if a product has no choice, or a choice is for an unknown
    *     product

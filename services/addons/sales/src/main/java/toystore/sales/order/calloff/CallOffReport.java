@@ -48,7 +48,7 @@ record CallOffReport(
     List<CallOff.Row> products = new ArrayList<>();
     RefundSums total = RefundSums.NONE;
     long bytes = 0;
-    for (Map.Entry<String, PoolSurvey.Found> product : survey.products.entrySet()) {
+    for (Map.Entry<String, PoolSurvey.ProductOrders> product : survey.products.entrySet()) {
       RefundSums refunded = product.getValue().refunded;
       RefundSums whole = forecasts.getOrDefault(product.getKey(), refunded);
       CallOff.Row row = row(product.getKey(), whole, refunded);
@@ -157,7 +157,7 @@ record CallOffReport(
     return asked != null && !asked.equals(chosen(product));
   }
 
-  private boolean differsFromEarlier(String product, PoolSurvey.Found found) {
+  private boolean differsFromEarlier(String product, PoolSurvey.ProductOrders found) {
     Choice choice = callOff.choices().of(product);
     List<Choice> earlier =
         found.choices.entrySet().stream()
@@ -185,7 +185,7 @@ record CallOffReport(
    * Returns the names of the products that match the predicate, as text for a message. The text is
    * empty if no product matches.
    */
-  String products(BiPredicate<String, PoolSurvey.Found> property) {
+  String products(BiPredicate<String, PoolSurvey.ProductOrders> property) {
     return some(
         survey.products.entrySet().stream()
             .filter(each -> property.test(each.getKey(), each.getValue()))

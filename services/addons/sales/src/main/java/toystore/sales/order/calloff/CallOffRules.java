@@ -132,10 +132,10 @@ record CallOffRules(JournalBook journal, PoolCalledOff callOff) {
     }
     Paid left = Payments.left(order.bought(), journal, Long.MAX_VALUE);
     Paid all = Payments.ofValid(order.bought(), left, valid, values.sum());
-    int unit = order.bought().unit();
+    int unit = order.bought().currencyUnit();
     return new Due(
         valid,
-        choice.fairShare() ? all.share(cents, unit) : all.moneyFirst(cents, unit),
+        choice.fairShare() ? all.proportionalPart(cents, unit) : all.moneyFirst(cents, unit),
         each == null);
   }
 
@@ -144,7 +144,7 @@ record CallOffRules(JournalBook journal, PoolCalledOff callOff) {
    * tickets have no other evening left, so that they must be cancelled.
    */
   private @Nullable Long fairShare(PoolOrder order) {
-    int unit = order.bought().unit();
+    int unit = order.bought().currencyUnit();
     long part = order.bought().order().unitPriceCents() / order.evenings().size() / unit * unit;
     long share = part;
     boolean staysValid = false;

@@ -69,7 +69,7 @@ public final class CallOffService {
    * How long a new call-off searches the orders before it closes the pool anyway. The search finds
    * products that were once sold from the pool but have since left it.
    */
-  private static final Duration GLANCE = Duration.ofMillis(200);
+  private static final Duration SEARCH_BEFORE_CLOSE = Duration.ofMillis(200);
 
   private static final Duration PAUSE = Duration.ofMillis(100);
 
@@ -165,7 +165,7 @@ public final class CallOffService {
         if (!request.dryRun() && proposer.stopsSales()) {
           throw new ApiException(WentBack.LEADER_REFUSAL);
         }
-        CallOff answer = step(look(request, rows, deadline), progress, enough, deadline);
+        CallOff answer = step(readAndPlan(request, rows, deadline), progress, enough, deadline);
         if (answer.done() || enough.passed()) {
           return answer;
         }
@@ -187,7 +187,7 @@ public final class CallOffService {
    * ordered so that a concurrent sale cannot be missed: it appears either as held units in the
    * catalog or as a record in the journal.
    */
-  private CallOffPlan look(CallOffMessage request, PoolRows rows, Deadline deadline)
+  private CallOffPlan readAndPlan(CallOffMessage request, PoolRows rows, Deadline deadline)
       throws Exception {
     long term = proposer.term();
     PoolCalledOff before = log.journal().callOffOf(request.pool());
@@ -216,8 +216,9 @@ public final class CallOffService {
     }
     PoolSurvey survey = progress.survey;
     Long number = plan.begins() ? null : next.first();
-    boolean hurries = plan.hurries(survey);
-    if (!survey.advance(hurries ? Deadline.in(enough.atMost(GLANCE)) : enough) && !hurries) {
+    boolean closesEarly = plan.closesEarly(survey);
+    if (!survey.advance(closesEarly ? Deadline.in(enough.atMost(SEARCH_BEFORE_CLOSE)) : enough)
+        && !closesEarly) {
       return plan.report(survey).answer(number, false, Map.of());
     }
     boolean done = false;
@@ -288,7 +289,7 @@ public final class CallOffService {
     List<CheckoutStep> steps =
         reserved.stream()
             .mapToObj(number -> ((CheckoutEntry) log.journal().entry(number)).checkout())
-            .takeWhile(checkout -> budget.admits(checkout.bytes()))
+            .takeWhile(checkout -> budget.tryAdd(checkout.bytes()))
             .map(checkout ->
                 new CheckoutStep(new CheckoutRequest.Release(checkout.id()), null, null))
             .toList();
@@ -300,7 +301,7 @@ public final class CallOffService {
     return IntStream.iterate(
             orders.nextSetBit(from), number -> number >= 0, number -> orders.nextSetBit(number + 1))
         .mapToObj(number -> order(plan, number))
-        .takeWhile(order -> budget.admits(order.bytes()))
+        .takeWhile(order -> budget.tryAdd(order.bytes()))
         .toList();
   }
 

@@ -127,12 +127,12 @@ public final class NeededOrders {
   private @Nullable String reason(Deque<Sold> open) throws IOException {
     while (!open.isEmpty()) {
       Sold order = open.remove();
-      if (log.journal().value(PaidOut.of(order.number())) > 0) {
+      if (log.journal().value(PaidOut.indexId(order.number())) > 0) {
         return "order "
             + order.number()
             + " is still owed money; 'toyctl order payout' settles that";
       }
-      UUID cancellations = OrderCancelled.of(order.number());
+      UUID cancellations = OrderCancelled.indexId(order.number());
       long cancelled = log.journal().value(cancellations);
       String valid = cancelled < order.quantity() ? stillValid(order) : null;
       if (valid != null) {
@@ -156,12 +156,12 @@ public final class NeededOrders {
    */
   private @Nullable String stillValid(Sold order) throws IOException {
     ask(List.of(order.product()));
-    List<PoolUse> places = Door.places(order.product(), order.uses(), this::door);
+    List<PoolUse> doors = Door.doorsOfTicket(order.product(), order.uses(), this::door);
     for (PoolUse use : order.uses()) {
       Description pool = setup(use.name()).described();
       Long startsAtMs =
           (pool.partOf() == null ? pool : setup(pool.partOf()).described()).startsAtMs();
-      if (startsAtMs == null && places.contains(use)) {
+      if (startsAtMs == null && doors.contains(use)) {
         return "'"
             + use.name()
             + "', which has no date; if it is over, 'toyctl pool set --starts-at' gives it one";
@@ -172,7 +172,7 @@ public final class NeededOrders {
     }
     // If the ticket's door is its product and not a pool, there is no starting time, so use the
     // closing time of the sale instead.
-    return places.contains(new PoolUse(order.product(), 1))
+    return doors.contains(new PoolUse(order.product(), 1))
             && (isRecent(closes.get(order.product()))
                 || order.uses().stream().anyMatch(use -> isRecent(setup(use.name()).closesAtMs())))
         ? "'" + order.product() + "', which counts as over only a week after its sale has closed"

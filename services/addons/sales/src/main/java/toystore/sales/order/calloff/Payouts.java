@@ -29,10 +29,10 @@ public record Payouts(OrderLog log, OrderProposer proposer, Duration timeout) {
     requireOrder(order);
     JournalBook journal = log.journal();
     List<Payout> made =
-        journal.list(PaidOut.of(order), -1, Integer.MAX_VALUE).stream()
+        journal.list(PaidOut.indexId(order), -1, Integer.MAX_VALUE).stream()
             .map(number -> PaidOut.view(requireNonNull(journal.record(number))))
             .toList();
-    BigDecimal owed = BigDecimal.valueOf(journal.value(PaidOut.of(order)), 2);
+    BigDecimal owed = BigDecimal.valueOf(journal.value(PaidOut.indexId(order)), 2);
     String proof = requireNonNull(log.lookup().keptOrArchived(order)).proof();
     return new Payout.Account(order, owed, made, proof);
   }
@@ -55,7 +55,7 @@ public record Payouts(OrderLog log, OrderProposer proposer, Duration timeout) {
     JournalRecord made = log.journal().byKey(request.keyId());
     if (made == null) {
       requireOrder(request.order());
-      if (request.byCard() != null && log.journal().value(PaidOut.of(request.order())) > 0) {
+      if (request.byCard() != null && log.journal().value(PaidOut.indexId(request.order())) > 0) {
         throw ApiException.badRequest(PaidBy.TOO_MUCH_BY_CARD);
       }
       throw ApiException.refused(

@@ -36,12 +36,12 @@ final class PoolRows {
   /**
    * Updates the copy to the current state of the catalog.
    *
-   * @param hurriesHolds whether the catalog should ask the order log at once for the outcome of its
-   *     old open holds
+   * @param resolveOldHolds whether the catalog should ask the order log at once for the outcome of
+   *     its old open holds
    * @throws ApiException with status 404 if the catalog has no such pool
    */
-  void refresh(boolean hurriesHolds, Deadline deadline) throws IOException {
-    var _ = catalog.read(true, List.of(), hurriesHolds, null, deadline);
+  void refresh(boolean resolveOldHolds, Deadline deadline) throws IOException {
+    var _ = catalog.read(true, List.of(), resolveOldHolds, null, deadline);
     if (!pools.containsKey(pool)) {
       throw ApiException.notFound(
           "pool not found", pool, Spelling.nearest(pool, List.copyOf(pools.keySet())));

@@ -35,7 +35,7 @@ import toystore.protocol.api.Checkout;
  */
 final class PoolSurvey {
   /** The survey's summary of the orders of one product. */
-  static final class Found {
+  static final class ProductOrders {
     RefundSums refunded = RefundSums.NONE;
     boolean hasOrders;
     long lowestPriceCents = Long.MAX_VALUE;
@@ -54,7 +54,7 @@ final class PoolSurvey {
     final Map<Long, Set<Choice>> choices = new HashMap<>();
   }
 
-  final SortedMap<String, Found> products = new TreeMap<>();
+  final SortedMap<String, ProductOrders> products = new TreeMap<>();
 
   /**
    * The numbers of the orders that took units of the pool, still have valid tickets, and have not
@@ -89,7 +89,7 @@ final class PoolSurvey {
   private final String pool;
   private final String label;
   private final long firstKept;
-  private final Set<String> users;
+  private final Set<String> currentProducts;
   private final BitSet paidByHand = new BitSet();
   private @Nullable PoolCalledOff running;
   private long nextRecord;
@@ -99,19 +99,19 @@ final class PoolSurvey {
    * Creates a survey that has not read anything yet.
    *
    * @param firstKept the orders below this number are treated as archived
-   * @param users the products that currently use the pool
+   * @param currentProducts the products that currently use the pool
    */
-  PoolSurvey(OrderLog log, String pool, long firstKept, Set<String> users) {
+  PoolSurvey(OrderLog log, String pool, long firstKept, Set<String> currentProducts) {
     this.log = log;
     this.pool = pool;
     this.label = PoolCalledOff.label(pool);
     this.firstKept = firstKept;
-    this.users = Set.copyOf(users);
-    users.forEach(name -> products.put(name, new Found()));
+    this.currentProducts = Set.copyOf(currentProducts);
+    currentProducts.forEach(name -> products.put(name, new ProductOrders()));
   }
 
-  boolean beganWith(long firstKept, Set<String> users) {
-    return this.firstKept == firstKept && this.users.equals(users);
+  boolean beganWith(long firstKept, Set<String> currentProducts) {
+    return this.firstKept == firstKept && this.currentProducts.equals(currentProducts);
   }
 
   /**
@@ -212,8 +212,8 @@ final class PoolSurvey {
       } else if (inPool.get(i)) {
         open.set(order);
         paidByHand.set(order, CallOffRules.isByHand(PaidBy.of(checkout)));
-        Found product =
-            products.computeIfAbsent(ProductName.canonical(line.name()), _ -> new Found());
+        ProductOrders product =
+            products.computeIfAbsent(ProductName.canonical(line.name()), _ -> new ProductOrders());
         product.hasOrders = true;
         PoolShare.usesOf(checkout.shares(), i).forEach(use -> product.pools.add(use.name()));
         product.lowestPriceCents = Math.min(product.lowestPriceCents, line.unitPriceCents());
@@ -222,7 +222,7 @@ final class PoolSurvey {
   }
 
   private void noteOutside(int order, String name) {
-    Found product = products.get(ProductName.canonical(name));
+    ProductOrders product = products.get(ProductName.canonical(name));
     if (product != null) {
       product.outside++;
       outside.set(order);
@@ -234,7 +234,7 @@ final class PoolSurvey {
     RefundRow refund = made.refund();
     String once = refund == null ? null : refund.once();
     boolean settled = label.equals(once) || made.cancellation().remaining() == 0;
-    Found product = products.get(ProductName.canonical(made.from().order().name()));
+    ProductOrders product = products.get(ProductName.canonical(made.from().order().name()));
     if (product != null && open.get(order)) {
       if (label.equals(once)) {
         product.refunded = product.refunded.plus(RefundSums.of(made, paidByHand.get(order)));

@@ -44,7 +44,7 @@ public final class BasketClient implements LeadershipListener {
    * The number of journal records whose moves the catalog has applied, or -1 if this leader has not
    * asked it yet.
    */
-  private volatile long followed = -1;
+  private volatile long appliedRecords = -1;
 
   private volatile long ownsSinceNanos = System.nanoTime();
 
@@ -65,11 +65,11 @@ public final class BasketClient implements LeadershipListener {
    */
   public void disownHolds() {
     ownsSinceNanos = System.nanoTime();
-    followed = -1;
+    appliedRecords = -1;
   }
 
-  long followed() {
-    return followed;
+  long appliedRecords() {
+    return appliedRecords;
   }
 
   public UUID newHoldId(Deadline deadline) throws IOException {
@@ -119,8 +119,8 @@ public final class BasketClient implements LeadershipListener {
     }
     try {
       long end = journal.count();
-      while (!holds.isEmpty() || followed < end || !released.isEmpty()) {
-        long from = followed;
+      while (!holds.isEmpty() || appliedRecords < end || !released.isEmpty()) {
+        long from = appliedRecords;
         StockMove.Page moves = journal.moves(from < 0 ? end : Math.min(from, end), end);
         List<UUID> releases = released.stream().limit(MAX_RELEASES).toList();
         // The holds go with the last page of moves, unless that page has a large basket: two of the
@@ -136,7 +136,7 @@ public final class BasketClient implements LeadershipListener {
             call(
                 new BasketHold.Batch(moves, releases, withHolds ? holds : List.of(), ownedForMs),
                 deadline);
-        followed = answers.followed();
+        appliedRecords = answers.followed();
         releases.forEach(_ -> released.remove());
         if (withHolds) {
           return answers.answers();

@@ -46,7 +46,7 @@ public record CancellationRoutes(OrderLog log, JournalReads reads) {
     if (order >= log.head().orders()) {
       throw ApiException.notFound("order not found", Long.toString(order), null);
     }
-    UUID name = OrderCancelled.of(order);
+    UUID name = OrderCancelled.indexId(order);
     List<Long> numbers = journal.list(name, query.after(), limit + 1);
     if (numbers.isEmpty() && journal.list(name, -1, 1).isEmpty()) {
       log.lookup().requireKept(order);

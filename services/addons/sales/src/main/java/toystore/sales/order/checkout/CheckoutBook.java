@@ -105,7 +105,7 @@ public interface CheckoutBook {
 
   /** Returns the number of cancelled units of the order with this number. */
   default int cancelled(long order) {
-    return (int) journal().value(OrderCancelled.of(order));
+    return (int) journal().value(OrderCancelled.indexId(order));
   }
 
   /**
@@ -133,7 +133,7 @@ public interface CheckoutBook {
               made.restock(),
               made.reason(),
               remaining(entry.from().order()));
-      UUID all = OrderCancelled.of(made.orderNumber());
+      UUID all = OrderCancelled.indexId(made.orderNumber());
       RefundRow row =
           entry.row(() -> journal().list(all, -1, Integer.MAX_VALUE).indexOf(first.number()) + 1);
       return new CheckoutAnswer.Refunded(now, entry.from(), row, first.stamp().wallMs(), true);
@@ -149,11 +149,11 @@ public interface CheckoutBook {
         nowMs,
         true,
         null,
-        request instanceof CheckoutRequest.Swap swap ? exchangedBy(swap) : null);
+        request instanceof CheckoutRequest.Exchange exchange ? exchangedBy(exchange) : null);
   }
 
   /** Returns the cancellation of the old tickets for an exchange that is already in the journal. */
-  default CheckoutAnswer.Refunded exchangedBy(CheckoutRequest.Swap swap) {
-    return (CheckoutAnswer.Refunded) requireNonNull(repeat(swap.cancel(), 0));
+  default CheckoutAnswer.Refunded exchangedBy(CheckoutRequest.Exchange exchange) {
+    return (CheckoutAnswer.Refunded) requireNonNull(repeat(exchange.cancel(), 0));
   }
 }

@@ -89,7 +89,7 @@ public final class CheckoutFeature implements OrderFeature {
     new CheckoutRules(forLog, writer)
         .abandon(
             forClients.open(-1, 1_000).stream()
-                .takeWhile(row -> budget.admits(row.bytes()))
+                .takeWhile(row -> budget.tryAdd(row.bytes()))
                 .map(CheckoutTables.Open::number)
                 .toList());
   }

@@ -23,7 +23,7 @@ public record CheckoutIndex(CheckoutBook book) implements JournalRows.Index {
     String customer = null;
     String reference = null;
     if (record.entry() instanceof OrderCancelled(_, BoughtOrder from, Cancellation made, _)) {
-      UUID name = OrderCancelled.of(made.orderNumber());
+      UUID name = OrderCancelled.indexId(made.orderNumber());
       values.put(name, book.journal().value(name) + made.quantity());
       lists.add(name);
       customer = from.customer();

@@ -65,7 +65,7 @@ public final class CheckoutMaintenance {
     }
 
     catalog.update(Deadline.in(TIMEOUT));
-    returning.headMap(catalog.followed(), true).clear();
+    returning.headMap(catalog.appliedRecords(), true).clear();
     return false;
   }
 
@@ -85,7 +85,7 @@ public final class CheckoutMaintenance {
       ByteBudget budget = new ByteBudget();
       List<CheckoutTables.Open> due =
           checkouts.forClients().due(last, nowMs, MAX_EXPIRED).stream()
-              .takeWhile(open -> budget.admits(open.bytes()))
+              .takeWhile(open -> budget.tryAdd(open.bytes()))
               .toList();
       if (due.isEmpty()) {
         break;

@@ -115,8 +115,9 @@ public final class CheckoutRules {
       case CheckoutRequest.Extend extend -> extend(current(extend), extend);
       case CheckoutRequest.Cancel cancel ->
           book.refunds().decide(book.journal(), writer, cancel, requireNonNull(step.bought()));
-      case CheckoutRequest.Swap swap ->
-          new ExchangeRules(book, writer, this).decide(swap, requireNonNull(step.bought()), held);
+      case CheckoutRequest.Exchange exchange ->
+          new ExchangeRules(book, writer, this)
+              .decide(exchange, requireNonNull(step.bought()), held);
     };
   }
 

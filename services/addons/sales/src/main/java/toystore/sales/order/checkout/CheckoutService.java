@@ -92,7 +92,7 @@ public final class CheckoutService {
       throws Exception {
     List<CheckoutAttempt> attempts = requests.stream().map(CheckoutAttempt::new).toList();
     try {
-      BitSet admitted = new BatchRoom(journal).admit(requests);
+      BitSet admitted = new BatchSizeLimit(journal).admit(requests);
       List<CheckoutAttempt> urgent = new ArrayList<>();
       List<CheckoutAttempt> others = new ArrayList<>();
       for (int i = 0; i < attempts.size(); i++) {
@@ -140,7 +140,7 @@ public final class CheckoutService {
     List<CheckoutAttempt> queued = new ArrayList<>();
     for (CheckoutAttempt attempt : attempts) {
       prepare(attempt, deadline);
-      (attempt.wanted() != null && queues.concern(attempt) ? queued : direct).add(attempt);
+      (attempt.wanted() != null && queues.appliesTo(attempt) ? queued : direct).add(attempt);
     }
     if (!direct.isEmpty()) {
       hold(direct.stream().filter(attempt -> attempt.wanted() != null).toList(), deadline);
@@ -196,7 +196,7 @@ public final class CheckoutService {
       case CheckoutRequest.Retake _ -> prepareRetake(attempt, requireNonNull(checkout), deadline);
       case CheckoutRequest.Cancel _ when journal.stopsSales() -> attempt.answer(STOPPED);
       case CheckoutRequest.Cancel cancel -> prepareCancel(attempt, cancel.order(), deadline);
-      case CheckoutRequest.Swap swap -> prepareCancel(attempt, swap.order(), deadline);
+      case CheckoutRequest.Exchange exchange -> prepareCancel(attempt, exchange.order(), deadline);
       case CheckoutRequest.Confirm _ when reserved && journal.stopsSales() ->
           attempt.answer(STOPPED);
       case CheckoutRequest.Confirm _, CheckoutRequest.Release _, CheckoutRequest.Extend _ ->
@@ -247,8 +247,8 @@ public final class CheckoutService {
       attempt.answer(
           new CheckoutAnswer.Failed(
               new ApiProblem(404, "order not found", Long.toString(number), null)));
-    } else if (attempt.request() instanceof CheckoutRequest.Swap swap) {
-      prepareExchange(attempt, swap, order, deadline);
+    } else if (attempt.request() instanceof CheckoutRequest.Exchange exchange) {
+      prepareExchange(attempt, exchange, order, deadline);
     } else {
       BoughtOrder bought =
           Payments.inUnit(new FullOrders(journal).bought(order), journal, unitCents);
@@ -267,21 +267,25 @@ public final class CheckoutService {
    * leaves the refusal to the rules of the order log.
    */
   private void prepareExchange(
-      CheckoutAttempt attempt, CheckoutRequest.Swap swap, LoggedOrder order, Deadline deadline)
+      CheckoutAttempt attempt,
+      CheckoutRequest.Exchange exchange,
+      LoggedOrder order,
+      Deadline deadline)
       throws IOException {
     FullOrders views = new FullOrders(journal);
     BoughtOrder labelled = views.bought(order).withLabel(views.paidBy(order.sale()));
     BoughtOrder bought = Payments.addTo(Payments.inUnit(labelled, journal, unitCents), journal);
     attempt.takeFrom(bought);
-    if (book.refunds().atValue(journal, swap.cancel(), bought) instanceof CheckoutAnswer.Refunded) {
+    if (book.refunds().atValue(journal, exchange.cancel(), bought)
+        instanceof CheckoutAnswer.Refunded) {
       var hold =
           new BasketHold(
               catalog.newHoldId(deadline),
-              swap.keyId(),
-              swap.lines(),
+              exchange.keyId(),
+              exchange.lines(),
               bought.customer() != null,
               null);
-      want(attempt, bought.customer(), hold.bringing(bought.unitsOf(swap.units().size())));
+      want(attempt, bought.customer(), hold.bringing(bought.unitsOf(exchange.units().size())));
     } else {
       attempt.leaveToLog();
     }
@@ -304,7 +308,7 @@ public final class CheckoutService {
         case BasketHold.Denied denied -> wanting.get(i).deny(denied.why());
         case BasketHold.NotInTurn _ -> {
           wanting.get(i).deny(new CheckoutAnswer.Undecided("a pool has got a queue"));
-          queues.outdated();
+          queues.markStale();
         }
       }
     }
@@ -357,7 +361,7 @@ public final class CheckoutService {
     }
     return request instanceof CheckoutRequest.Release
         || request instanceof CheckoutRequest.Retake
-        || request instanceof CheckoutRequest.Swap
+        || request instanceof CheckoutRequest.Exchange
         || (request instanceof CheckoutRequest.Cancel cancel && cancel.restock());
   }
 }

@@ -79,7 +79,7 @@ final class CustomerClaims {
       wanted.forEach((pool, units) -> {
         long owned = customer.owned().applyAsLong(pool);
         long pending = customer.pending().merge(pool, units, Long::sum) - units;
-        if ((owned != 0 || pending != 0) && poolBytes.admits(2 * ByteBudget.of(pool))) {
+        if ((owned != 0 || pending != 0) && poolBytes.tryAdd(2 * ByteBudget.of(pool))) {
           claims.add(new BasketHold.PoolClaim(pool, owned, pending));
         }
       });

@@ -17,7 +17,7 @@ import toystore.protocol.api.Checkout;
 /**
  * Counts a customer's units of each product and pool: the reserved and bought units, less the
  * cancelled ones. A checkout that waits in a queue counts as one unit under a special name (see
- * {@link #placeIn}).
+ * {@link #waitingName}).
  *
  * <p>Most customers have few journal records, so their sums are not stored, but added up whenever a
  * limit is checked. A reservation and its expiry then need not update one row for each line, at
@@ -45,7 +45,7 @@ public record CustomerUnits(CheckoutBook book, String customer, UUID name) {
    * Returns the name under which a customer's waiting checkout in this pool's queue is counted. It
    * cannot clash with a product, because no product name contains a control character.
    */
-  public static String placeIn(String pool) {
+  public static String waitingName(String pool) {
     return "\n" + pool;
   }
 
@@ -64,13 +64,13 @@ public record CustomerUnits(CheckoutBook book, String customer, UUID name) {
    */
   void update(JournalRecord record, Map<UUID, Long> values) {
     Map<String, Long> change = new HashMap<>();
-    int places =
+    int waiting =
         switch (record.entry()) {
           case CheckoutEntry.Waiting _ -> 1;
           case CheckoutEntry.Turn _, CheckoutEntry.Left _ -> -1;
           default -> 0;
         };
-    add(record, record.move().way().taken(), places, change);
+    add(record, record.move().way().taken(), waiting, change);
     if (change.isEmpty()) {
       return;
     }
@@ -111,7 +111,7 @@ public record CustomerUnits(CheckoutBook book, String customer, UUID name) {
    * units. For a checkout, it adds the checkout's units multiplied by {@code times}, and adds
    * {@code waiting} to the count for the checkout's queue.
    */
-  private static void add(JournalRecord record, long times, long places, Map<String, Long> units) {
+  private static void add(JournalRecord record, long times, long waiting, Map<String, Long> units) {
     if (record.entry() instanceof OrderCancelled cancelled) {
       units.merge(
           cancelled.from().order().name(), (long) -cancelled.cancellation().quantity(), Long::sum);
@@ -125,8 +125,8 @@ public record CustomerUnits(CheckoutBook book, String customer, UUID name) {
           .forEach(line -> units.merge(line.name(), times * line.quantity(), Long::sum));
       checkout.shares().forEach(pool -> units.merge(pool.name(), times * pool.units(), Long::sum));
     }
-    if (places != 0) {
-      units.merge(placeIn(requireNonNull(checkout.entry()).pool()), places, Long::sum);
+    if (waiting != 0) {
+      units.merge(waitingName(requireNonNull(checkout.entry()).pool()), waiting, Long::sum);
     }
   }
 

@@ -42,8 +42,8 @@ record ExchangeRules(CheckoutBook book, JournalWriter writer, CheckoutRules sale
    *     expected that the old tickets cannot be cancelled
    */
   CheckoutAnswer decide(
-      CheckoutRequest.Swap swap, BoughtOrder bought, CheckoutStep.@Nullable Held held) {
-    CheckoutAnswer found = book.refunds().atValue(book.journal(), swap.cancel(), bought);
+      CheckoutRequest.Exchange exchange, BoughtOrder bought, CheckoutStep.@Nullable Held held) {
+    CheckoutAnswer found = book.refunds().atValue(book.journal(), exchange.cancel(), bought);
     if (!(found instanceof CheckoutAnswer.Refunded old)) {
       return found;
     }
@@ -52,7 +52,7 @@ record ExchangeRules(CheckoutBook book, JournalWriter writer, CheckoutRules sale
     }
     var basket =
         new CheckoutRequest.Create(
-            swap.keyId(), swap.lines(), bought.customer(), null, 0, null, true);
+            exchange.keyId(), exchange.lines(), bought.customer(), null, 0, null, true);
     CheckoutRow wanted =
         sales.reserved(
             CheckoutIds.checkout(held.random(), book.journal().count() + 1), basket, held, null);
@@ -70,11 +70,11 @@ record ExchangeRules(CheckoutBook book, JournalWriter writer, CheckoutRules sale
     long writtenOff =
         parts == null ? 0 : Math.clamp(worth.cents() - wanted.totalCents(), 0, parts.free());
     long difference = wanted.totalCents() - (worth.cents() - writtenOff);
-    CheckoutAnswer refusal = objection(swap, wanted, difference);
+    CheckoutAnswer refusal = objection(exchange, wanted, difference);
     if (refusal != null) {
       return refusal;
     }
-    List<Basket.Line> brought = bought.unitsOf(swap.units().size());
+    List<Basket.Line> brought = bought.unitsOf(exchange.units().size());
     List<Refusal.Line> over = sales.overLimit(wanted, held, brought);
     if (!over.isEmpty()) {
       return new CheckoutAnswer.OverLimit(over);
@@ -82,38 +82,39 @@ record ExchangeRules(CheckoutBook book, JournalWriter writer, CheckoutRules sale
 
     // The money that goes back by card is a separate refund, so it is not credited to the new
     // tickets.
-    long byCard = requireNonNullElse(swap.byCard(), 0L);
-    Paid passed = parts == null ? null : parts.after(PaidBy.CARD, byCard);
+    long byCard = requireNonNullElse(exchange.byCard(), 0L);
+    Paid passed = parts == null ? null : parts.afterRefund(PaidBy.CARD, byCard);
     RefundRow credit = worth.with(worth.cents() - writtenOff - byCard, false, null, passed);
-    String paidBy = difference == 0 ? bought.paidBy() : swap.paidBy();
-    var link = new ExchangeLink(swap.order(), wanted.id(), kept(brought, wanted));
+    String paidBy = difference == 0 ? bought.paidBy() : exchange.paidBy();
+    var link = new ExchangeLink(exchange.order(), wanted.id(), kept(brought, wanted));
     CheckoutRow checkout = wanted.in(link, paidBy);
     var last =
         new OrderCancelled(
-            swap.cancel().key(), bought, old.cancellation(), credit.in(link, paidBy));
+            exchange.cancel().key(), bought, old.cancellation(), credit.in(link, paidBy));
     writer.append(last);
-    writer.append(new CheckoutEntry.Reserved(swap.key(), checkout));
+    writer.append(new CheckoutEntry.Reserved(exchange.key(), checkout));
     CheckoutRow confirmed = sales.confirmed(checkout);
     writer.append(new CheckoutEntry.Confirmed(confirmed));
     if (byCard > 0) {
-      last = last.rest(PaidBy.CARD, byCard);
+      last = last.nextPart(PaidBy.CARD, byCard);
       writer.append(last);
     }
     if (writtenOff > 0) {
-      writer.append(last.rest(PaidBy.FREE, writtenOff));
+      writer.append(last.nextPart(PaidBy.FREE, writtenOff));
     }
-    return new CheckoutAnswer.Done(confirmed, writer.timeMs(), false, null, book.exchangedBy(swap));
+    return new CheckoutAnswer.Done(
+        confirmed, writer.timeMs(), false, null, book.exchangedBy(exchange));
   }
 
   private @Nullable CheckoutAnswer objection(
-      CheckoutRequest.Swap swap, CheckoutRow wanted, long difference) {
-    if (swap.expectedCents() != null && swap.expectedCents() != difference) {
+      CheckoutRequest.Exchange exchange, CheckoutRow wanted, long difference) {
+    if (exchange.expectedCents() != null && exchange.expectedCents() != difference) {
       return new CheckoutAnswer.PriceChanged(wanted.totalCents(), difference);
     }
-    if (swap.byCard() != null && swap.byCard() >= -difference) {
+    if (exchange.byCard() != null && exchange.byCard() >= -difference) {
       return new CheckoutAnswer.Failed(new ApiProblem(400, PaidBy.TOO_MUCH_BY_CARD));
     }
-    if (difference != 0 && swap.paidBy() == null) {
+    if (difference != 0 && exchange.paidBy() == null) {
       return new CheckoutAnswer.Failed(
           new ApiProblem(
               400,
@@ -122,7 +123,7 @@ record ExchangeRules(CheckoutBook book, JournalWriter writer, CheckoutRules sale
                   + ", so paid_by must say how you settle it, such as cash or card"));
     }
     if (difference < 0
-        && PaidBy.isFree(swap.paidBy())
+        && PaidBy.isFree(exchange.paidBy())
         && book.journal().level() >= FeatureLevel.PAYMENTS) {
       return new CheckoutAnswer.Failed(
           new ApiProblem(

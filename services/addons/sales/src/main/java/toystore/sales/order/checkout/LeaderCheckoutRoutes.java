@@ -93,8 +93,8 @@ public final class LeaderCheckoutRoutes {
    */
   private CheckoutAnswer shown(CheckoutRequest request, CheckoutAnswer answer) {
     if (answer instanceof CheckoutAnswer.Refunded made) {
-      RefundDetails terms = ((CheckoutRequest.Cancel) request).terms();
-      return made.shown(terms == null || terms.divides());
+      RefundDetails details = ((CheckoutRequest.Cancel) request).terms();
+      return made.forFrontEnd(details == null || details.divides());
     }
     return answer instanceof CheckoutAnswer.Done done
         ? new CheckoutAnswer.Done(
@@ -102,7 +102,7 @@ public final class LeaderCheckoutRoutes {
             done.nowMs(),
             done.replayed(),
             waiting.ahead(done.checkout()),
-            done.exchanged() == null ? null : done.exchanged().shown(false))
+            done.exchanged() == null ? null : done.exchanged().forFrontEnd(false))
         : answer;
   }
 
@@ -124,7 +124,8 @@ public final class LeaderCheckoutRoutes {
   private static ProofCheck.@Nullable Write write(CheckoutRequest request) {
     return switch (request) {
       case CheckoutRequest.Cancel cancel -> new ProofCheck.Write(cancel.order(), cancel.keyId());
-      case CheckoutRequest.Swap swap -> new ProofCheck.Write(swap.order(), swap.keyId());
+      case CheckoutRequest.Exchange exchange ->
+          new ProofCheck.Write(exchange.order(), exchange.keyId());
       default -> null;
     };
   }
@@ -205,7 +206,7 @@ public final class LeaderCheckoutRoutes {
     ByteBudget budget = new ByteBudget();
     for (long number : numbers) {
       JournalRecord now = requireNonNull(book.latest(number));
-      if (!budget.admits(now.bytes())) {
+      if (!budget.tryAdd(now.bytes())) {
         return new Found<>(page, next);
       }
       CheckoutRow checkout = CheckoutBook.shownIn(now);

@@ -17,7 +17,7 @@ public interface Queues {
    * Returns whether a request for units must go to {@link #decide}, because it is willing to wait,
    * or because a queue may have priority over it.
    */
-  boolean concern(CheckoutAttempt attempt);
+  boolean appliesTo(CheckoutAttempt attempt);
 
   /**
    * Decides these requests, and stores the answer in each attempt. A request is refused only after
@@ -27,7 +27,7 @@ public interface Queues {
 
   /**
    * Reports that the leader's copy of the catalog is stale: the catalog has found a queue for a
-   * request for which {@link #concern} returned false.
+   * request for which {@link #appliesTo} returned false.
    */
-  void outdated();
+  void markStale();
 }

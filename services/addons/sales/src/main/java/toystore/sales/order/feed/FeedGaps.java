@@ -63,7 +63,7 @@ public final class FeedGaps implements AutoCloseable {
       if (first == OUTSIDE) {
         probe();
       } else {
-        follow(Math.min(end, next + STEP));
+        extendGap(Math.min(end, next + STEP));
       }
     }
   }
@@ -78,7 +78,7 @@ public final class FeedGaps implements AutoCloseable {
     }
   }
 
-  private void follow(long end) {
+  private void extendGap(long end) {
     Iterator<JournalRecord> records = journal.between(next, end).iterator();
     while (records.hasNext()) {
       JournalRecord record = records.next();

@@ -103,7 +103,8 @@ public final class FeedReader {
     int orders = Math.clamp(end.orders() - order, 0, limit);
     long last = Math.min(end.records(), first + Math.max(limit, JournalTables.RECORDS_PER_QUERY));
     Journal.View journal = log.journal();
-    Stream<Long> read = LongStream.range(first - 1, last).mapToObj(n -> shownBy(journal, n));
+    Stream<Long> read =
+        LongStream.range(first - 1, last).mapToObj(n -> recordWithEventData(journal, n));
     int bytes = journal.bytesOfPage(read) + orders * ByteBudget.FIXED;
     for (long n = first; n < last && bytes <= Bulkhead.CHEAP_BYTES; n++) {
       bytes += bytesOfOrder(new FullOrders(journal), journal.entry(n));
@@ -125,7 +126,7 @@ public final class FeedReader {
    * record itself, except for an extension, whose checkout is in an earlier record. Extensions are
    * short, so long records are not decoded.
    */
-  private static long shownBy(Journal.View journal, long number) {
+  private static long recordWithEventData(Journal.View journal, long number) {
     JournalRecord small =
         journal.bytesOf(number) < MAX_EXTENSION_BYTES ? journal.record(number) : null;
     return small != null && small.entry() instanceof Extension extension && extension.longer()
@@ -178,7 +179,7 @@ public final class FeedReader {
       next = next == null && records.hasNext() ? records.next() : next;
       if (next != null && next.orders() <= orders.orders()) {
         JournalEntry entry = next.entry().inFeed(journal::entry);
-        if (!budget.admits(entry.bytes() + bytesOfOrder(views, entry))) {
+        if (!budget.tryAdd(entry.bytes() + bytesOfOrder(views, entry))) {
           break;
         }
         record = next;
@@ -194,7 +195,7 @@ public final class FeedReader {
       } else if (orders.orders() < end.orders()) {
         LoggedOrder row = rows.next();
         Order order = views.withBuyer(row);
-        if (!budget.admits(
+        if (!budget.tryAdd(
             ByteBudget.of(order.name())
                 + ByteBudget.of(order.customer())
                 + ByteBudget.of(order.reference()))) {

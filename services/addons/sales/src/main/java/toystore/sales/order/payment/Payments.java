@@ -35,7 +35,9 @@ public final class Payments {
    * rules that apply a log entry take the unit only from that entry.
    */
   public static BoughtOrder inUnit(BoughtOrder bought, JournalBook journal, int unitCents) {
-    return journal.level() >= FeatureLevel.SAFE_RESCUES ? bought.inUnit(unitCents) : bought;
+    return journal.level() >= FeatureLevel.SAFE_RESCUES
+        ? bought.withCurrencyUnit(unitCents)
+        : bought;
   }
 
   /**
@@ -88,11 +90,11 @@ public final class Payments {
     }
     for (Exchanged next : later.reversed()) {
       Paid paid = ofExchange(order, next.checkout(), journal);
-      int unit = handedIn(next.checkout(), journal).from().unit();
+      int unit = handedIn(next.checkout(), journal).from().currencyUnit();
       Paid line = Paid.NOTHING;
       for (int i = 0; i <= next.order().order().number() - next.checkout().firstOrder(); i++) {
         CheckoutRow.Line each = next.checkout().lines().get(i);
-        line = paid.share(each.unitPriceCents() * each.quantity(), unit);
+        line = paid.proportionalPart(each.unitPriceCents() * each.quantity(), unit);
         paid = paid.minus(line);
       }
       order = next.order().paidWith(PaidBy.of(next.checkout()), line);
@@ -109,14 +111,14 @@ public final class Payments {
   public static Paid left(BoughtOrder bought, JournalBook journal, long end) {
     Paid left = requireNonNull(bought.paid());
     long order = bought.order().number();
-    for (long number : journal.list(OrderCancelled.of(order), -1, Integer.MAX_VALUE)) {
+    for (long number : journal.list(OrderCancelled.indexId(order), -1, Integer.MAX_VALUE)) {
       if (number < end) {
         OrderCancelled made = (OrderCancelled) journal.entry(number);
         RefundRow row = made.refund();
         left =
             row != null && row.exchange() != null
                 ? left.minus(credit(row, left))
-                : left.after(PaidBy.of(row, bought::paidBy), made.cents());
+                : left.afterRefund(PaidBy.of(row, bought::paidBy), made.cents());
       }
     }
     return left;
@@ -130,11 +132,11 @@ public final class Payments {
   public static Paid ofValid(BoughtOrder bought, Paid left, int tickets, long value) {
     long atFirst =
         requireNonNull(bought.paid())
-            .share(bought.order().unitPriceCents() * tickets, bought.unit())
+            .proportionalPart(bought.order().unitPriceCents() * tickets, bought.currencyUnit())
             .free();
     long free =
         Math.clamp(atFirst, Math.max(0, value - left.money()), Math.min(left.free(), value));
-    return left.moneyFirst(value - free, bought.unit()).plus(new Paid(0, 0, free));
+    return left.moneyFirst(value - free, bought.currencyUnit()).plus(new Paid(0, 0, free));
   }
 
   /**
@@ -147,7 +149,7 @@ public final class Payments {
     Paid credit = credit(row, left(old, journal, checkout.number() - 1));
     long difference = checkout.totalCents() - row.cents();
     return difference < 0
-        ? credit.after(checkout.paidBy(), -difference)
+        ? credit.afterRefund(checkout.paidBy(), -difference)
         : credit.plus(Paid.under(checkout.paidBy(), difference));
   }
 
@@ -156,7 +158,7 @@ public final class Payments {
    * tickets.
    */
   private static Paid credit(RefundRow row, Paid left) {
-    Paid parts = requireNonNullElse(row.parts(), left.share(row.cents(), 1));
+    Paid parts = requireNonNullElse(row.parts(), left.proportionalPart(row.cents(), 1));
     return new Paid(parts.shop(), parts.staff(), row.cents() - parts.money());
   }
 

@@ -42,9 +42,9 @@ public final class NewRequests {
   static final int MAX_QUEUES = 2_000;
 
   /**
-   * The memory limit for the distinct baskets of all queues, in the units of {@link Wish#weight}:
-   * about 25 MB. A queue may never use more of it than remains free afterwards, so that the other
-   * queues still find room.
+   * The memory limit for the distinct baskets of all queues, in the units of {@link
+   * WantedBasket#weight}: about 25 MB. A queue may never use more of it than remains free
+   * afterwards, so that the other queues still find room.
    */
   static final long MAX_WEIGHT = 800_000;
 
@@ -86,7 +86,7 @@ public final class NewRequests {
 
   /**
    * The pools whose queues a request has joined in this round, each with the total {@link
-   * Wish#weight} that this round has added to its queue.
+   * WantedBasket#weight} that this round has added to its queue.
    */
   private final Map<String, Integer> entered = new HashMap<>();
 
@@ -120,7 +120,7 @@ public final class NewRequests {
     if (problem != null) {
       return new Refuse(problem);
     }
-    if (!poolBytes.admits(PoolShare.bytes(demand.shares()))) {
+    if (!poolBytes.tryAdd(PoolShare.bytes(demand.shares()))) {
       return new Refuse(new CheckoutAnswer.NoRoom());
     }
     return attempt.request() instanceof CheckoutRequest.Create create && create.waits()
@@ -129,7 +129,7 @@ public final class NewRequests {
   }
 
   private Verdict pass(BasketHold wanted, @Nullable String customer, Demand demand) {
-    CheckoutAnswer time = demand.outOfTime();
+    CheckoutAnswer time = demand.saleTimeRefusal();
     if (time != null) {
       return new Refuse(time);
     }
@@ -181,11 +181,11 @@ public final class NewRequests {
     Set<Article> ahead = new LinkedHashSet<>();
     for (Demand.Need need : demand.needs()) {
       List<PoolUse> uses = need.article().saleSetup().uses();
-      boolean takesPlaces = uses.stream().anyMatch(use -> further.contains(use.name()));
+      boolean takesPoolUnits = uses.stream().anyMatch(use -> further.contains(use.name()));
       for (PoolUse use : uses) {
         Article pool = requireNonNull(stock.row(use.name()));
         if (pool.saleSetup().queue()
-            && (takesPlaces || stock.leavesTooFew(need, room.queue(pool.name())))) {
+            && (takesPoolUnits || stock.leavesTooFew(need, room.queue(pool.name())))) {
           ahead.add(pool);
         }
       }
@@ -219,7 +219,7 @@ public final class NewRequests {
     }
     Article pool = demand.queues().getFirst();
     String customer = requireNonNull(create.customer());
-    CheckoutAnswer.Barred time = demand.outOfTime();
+    CheckoutAnswer.Barred time = demand.saleTimeRefusal();
     if (time != null && !opensWith(pool, time)) {
       return new Refuse(time);
     }
@@ -245,7 +245,7 @@ public final class NewRequests {
     if (time == null && stock.mayFit(demand)) {
       behindOpenHolds.add(pool.name());
     }
-    stock.addPlace(customer, pool.name(), create.lines(), 1);
+    stock.changeWaiting(customer, pool.name(), create.lines(), 1);
     return new Wait(
         entry,
         demand.needs().stream()
@@ -267,7 +267,7 @@ public final class NewRequests {
   private boolean makeRoom(Article pool, List<Basket.Line> lines) {
     PoolQueue queue = room.queue(pool.name());
     int newQueues = queue.length() == 0 && !entered.containsKey(pool.name()) ? 1 : 0;
-    int newWeight = queue.hasWish(lines) ? 0 : Wish.weight(lines);
+    int newWeight = queue.hasWish(lines) ? 0 : WantedBasket.weight(lines);
     long own = queue.weight() + entered.getOrDefault(pool.name(), 0) + newWeight;
     if (length >= MAX_WAITING
         || queues + newQueues > MAX_QUEUES

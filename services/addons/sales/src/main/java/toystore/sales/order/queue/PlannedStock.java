@@ -89,7 +89,7 @@ final class PlannedStock {
   }
 
   boolean waits(String customer, String pool) {
-    return owned(customer, CustomerUnits.placeIn(pool)) > 0;
+    return owned(customer, CustomerUnits.waitingName(pool)) > 0;
   }
 
   void take(Demand demand, @Nullable String customer) {
@@ -105,9 +105,9 @@ final class PlannedStock {
    * Records that a customer's basket joins the pool's queue ({@code change} is 1) or leaves it
    * ({@code change} is -1).
    */
-  void addPlace(String customer, String pool, List<Basket.Line> basket, long places) {
-    basket.forEach(line -> awaited.merge(line.name(), places * line.quantity(), Long::sum));
-    customer(customer).planned().merge(CustomerUnits.placeIn(pool), places, Long::sum);
+  void changeWaiting(String customer, String pool, List<Basket.Line> basket, long change) {
+    basket.forEach(line -> awaited.merge(line.name(), change * line.quantity(), Long::sum));
+    customer(customer).planned().merge(CustomerUnits.waitingName(pool), change, Long::sum);
   }
 
   private long owned(String name, String article) {

@@ -41,7 +41,7 @@ final class PoolQueue {
   private static final int MIN_SLOTS = 8;
 
   /** A waiting checkout. */
-  record Waiter(long number, Wish wish) {}
+  record Waiter(long number, WantedBasket wish) {}
 
   /**
    * A draw that has not been sorted yet. It covers {@code count} slots, beginning at {@code from}.
@@ -50,23 +50,23 @@ final class PoolQueue {
   @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
   private record Unsorted(Draw draw, int from, int count, long[] ids) {}
 
-  private final Map<List<Basket.Line>, Wish> wishes = new HashMap<>();
+  private final Map<List<Basket.Line>, WantedBasket> wishes = new HashMap<>();
   private final Deque<Unsorted> unsorted = new ArrayDeque<>();
   private final Object sorting = new Object();
 
   private long[] numbers = new long[MIN_SLOTS];
 
   /** The basket of each slot, or null if the slot's checkout has left the queue. */
-  private @Nullable Wish[] wanted = new Wish[MIN_SLOTS];
+  private @Nullable WantedBasket[] wanted = new WantedBasket[MIN_SLOTS];
 
   private int[] slotAt = new int[MIN_SLOTS];
-  private int[] placeOf = new int[MIN_SLOTS];
+  private int[] positionOf = new int[MIN_SLOTS];
 
   /** The number of waiting checkouts in each block of {@code BLOCK} consecutive positions. */
   private int[] inBlock = new int[1];
 
   /** The first slot that awaits a draw. All earlier slots have a position, and no later one has. */
-  private int placed;
+  private int firstAwaitingDraw;
 
   /** The checkout ids of the slots that await a draw, as two longs for each slot. */
   private long[] ids = new long[0];
@@ -86,26 +86,26 @@ final class PoolQueue {
     if (slots == numbers.length) {
       resize(slots + slots / 4 + MIN_SLOTS);
     }
-    Wish wish = wishes.get(checkout.basket());
+    WantedBasket wish = wishes.get(checkout.basket());
     if (wish == null) {
-      wish = new Wish(checkout.basket());
+      wish = new WantedBasket(checkout.basket());
       wishes.put(wish.lines(), wish);
-      weight += Wish.weight(wish.lines());
+      weight += WantedBasket.weight(wish.lines());
     }
     wish.waiting++;
     numbers[slots] = checkout.number();
     wanted[slots] = wish;
     slotAt[slots] = slots;
-    placeOf[slots] = slots;
+    positionOf[slots] = slots;
     inBlock[slots / BLOCK]++;
     if (awaitsDraw) {
-      int at = 2 * (slots - placed);
+      int at = 2 * (slots - firstAwaitingDraw);
       ids = at < ids.length ? ids : Arrays.copyOf(ids, 2 * (at / 2 + at / 8 + MIN_SLOTS));
       ids[at] = checkout.id().getMostSignificantBits();
       ids[at + 1] = checkout.id().getLeastSignificantBits();
       early++;
     } else {
-      placed = slots + 1;
+      firstAwaitingDraw = slots + 1;
     }
     slots++;
     length++;
@@ -115,22 +115,22 @@ final class PoolQueue {
     numbers = Arrays.copyOf(numbers, capacity);
     wanted = Arrays.copyOf(wanted, capacity);
     slotAt = Arrays.copyOf(slotAt, capacity);
-    placeOf = Arrays.copyOf(placeOf, capacity);
+    positionOf = Arrays.copyOf(positionOf, capacity);
     inBlock = Arrays.copyOf(inBlock, capacity / BLOCK + 1);
   }
 
   /** Removes a checkout, which must be waiting in this queue. */
   synchronized void remove(long number) {
     int slot = Arrays.binarySearch(numbers, 0, slots, number);
-    Wish wish = requireNonNull(wanted[slot]);
+    WantedBasket wish = requireNonNull(wanted[slot]);
     if (--wish.waiting == 0) {
       wishes.remove(wish.lines());
-      weight -= Wish.weight(wish.lines());
+      weight -= WantedBasket.weight(wish.lines());
     }
     wanted[slot] = null;
-    inBlock[placeOf[slot] / BLOCK]--;
+    inBlock[positionOf[slot] / BLOCK]--;
     length--;
-    early -= slot >= placed ? 1 : 0;
+    early -= slot >= firstAwaitingDraw ? 1 : 0;
     if (length < slots / 2 && unsorted.isEmpty()) {
       compact();
     }
@@ -142,7 +142,7 @@ final class PoolQueue {
    */
   private void compact() {
     int[] kept = IntStream.range(0, slots).filter(slot -> wanted[slot] != null).toArray();
-    int[] newSlot = placeOf;
+    int[] newSlot = positionOf;
     for (int i = 0; i < length; i++) {
       newSlot[kept[i]] = i;
     }
@@ -153,19 +153,19 @@ final class PoolQueue {
             .toArray();
     long[] keptIds = new long[2 * early];
     for (int i = 0; i < early; i++) {
-      System.arraycopy(ids, 2 * (kept[length - early + i] - placed), keptIds, 2 * i, 2);
+      System.arraycopy(ids, 2 * (kept[length - early + i] - firstAwaitingDraw), keptIds, 2 * i, 2);
     }
     ids = keptIds;
     numbers = Arrays.stream(kept).mapToLong(slot -> numbers[slot]).toArray();
-    wanted = Arrays.stream(kept).mapToObj(slot -> wanted[slot]).toArray(Wish[]::new);
-    placeOf = new int[length];
+    wanted = Arrays.stream(kept).mapToObj(slot -> wanted[slot]).toArray(WantedBasket[]::new);
+    positionOf = new int[length];
     inBlock = new int[length / BLOCK + 1];
-    for (int place = 0; place < length; place++) {
-      placeOf[slotAt[place]] = place;
-      inBlock[place / BLOCK]++;
+    for (int position = 0; position < length; position++) {
+      positionOf[slotAt[position]] = position;
+      inBlock[position / BLOCK]++;
     }
     slots = length;
-    placed = length - early;
+    firstAwaitingDraw = length - early;
   }
 
   /**
@@ -174,19 +174,19 @@ final class PoolQueue {
    *
    * @return the numbers of the checkouts that got a position
    */
-  synchronized List<Long> placeAllBut(int last) {
+  synchronized List<Long> assignPositionsExcept(int last) {
     if (early <= last) {
       return List.of();
     }
     List<Long> given = new ArrayList<>();
-    int from = placed;
-    for (; early > last; placed++) {
-      if (wanted[placed] != null) {
-        given.add(numbers[placed]);
+    int from = firstAwaitingDraw;
+    for (; early > last; firstAwaitingDraw++) {
+      if (wanted[firstAwaitingDraw] != null) {
+        given.add(numbers[firstAwaitingDraw]);
         early--;
       }
     }
-    ids = Arrays.copyOfRange(ids, 2 * (placed - from), ids.length);
+    ids = Arrays.copyOfRange(ids, 2 * (firstAwaitingDraw - from), ids.length);
     return Collections.unmodifiableList(given);
   }
 
@@ -196,10 +196,10 @@ final class PoolQueue {
    */
   synchronized void draw(Draw draw) {
     if (early > 0) {
-      unsorted.add(new Unsorted(draw, placed, slots - placed, ids));
+      unsorted.add(new Unsorted(draw, firstAwaitingDraw, slots - firstAwaitingDraw, ids));
     }
     ids = new long[0];
-    placed = slots;
+    firstAwaitingDraw = slots;
     early = 0;
   }
 
@@ -237,7 +237,7 @@ final class PoolQueue {
     for (int i = 0; i < order.length; i++) {
       int slot = from + order[i];
       slotAt[from + i] = slot;
-      placeOf[slot] = from + i;
+      positionOf[slot] = from + i;
       if (wanted[slot] != null) {
         inBlock[slot / BLOCK]--;
         inBlock[(from + i) / BLOCK]++;
@@ -256,24 +256,24 @@ final class PoolQueue {
         if (slot < 0 || wanted[slot] == null) {
           return 0L;
         }
-        if (slot >= placed) {
+        if (slot >= firstAwaitingDraw) {
           return null;
         }
         if (unsorted.stream()
             .noneMatch(draw -> slot >= draw.from() && slot < draw.from() + draw.count())) {
-          return before(placeOf[slot]);
+          return before(positionOf[slot]);
         }
       }
       sort();
     }
   }
 
-  private long before(int place) {
+  private long before(int position) {
     long count = 0;
-    for (int block = 0; block < place / BLOCK; block++) {
+    for (int block = 0; block < position / BLOCK; block++) {
       count += inBlock[block];
     }
-    for (int earlier = place - place % BLOCK; earlier < place; earlier++) {
+    for (int earlier = position - position % BLOCK; earlier < position; earlier++) {
       count += wanted[slotAt[earlier]] == null ? 0 : 1;
     }
     return count;
@@ -286,11 +286,11 @@ final class PoolQueue {
    * @param included filters the checkouts by their basket. It is evaluated lazily, when the
    *     iterator reaches a checkout
    */
-  Iterator<Waiter> inOrder(Predicate<Wish> included) {
+  Iterator<Waiter> inOrder(Predicate<WantedBasket> included) {
     while (true) {
       synchronized (this) {
         if (unsorted.isEmpty()) {
-          return waiters(Arrays.stream(slotAt, 0, placed), included).iterator();
+          return waiters(Arrays.stream(slotAt, 0, firstAwaitingDraw), included).iterator();
         }
       }
       sort();
@@ -301,28 +301,30 @@ final class PoolQueue {
    * Like {@link #inOrder}, but returns the checkouts with a number above {@code after} in the order
    * of arrival, including those that await a draw.
    */
-  synchronized Stream<Waiter> entered(long after, Predicate<Wish> included) {
+  synchronized Stream<Waiter> entered(long after, Predicate<WantedBasket> included) {
     int found = Arrays.binarySearch(numbers, 0, slots, after);
     return waiters(IntStream.range(found < 0 ? -found - 1 : found + 1, slots), included);
   }
 
-  private Stream<Waiter> waiters(IntStream some, Predicate<Wish> included) {
+  private Stream<Waiter> waiters(IntStream some, Predicate<WantedBasket> included) {
     long[] numbersNow = numbers;
-    @Nullable Wish[] wantedNow = wanted;
+    @Nullable WantedBasket[] wantedNow = wanted;
     return some.boxed()
         .mapMulti((slot, next) -> {
-          Wish wish = wantedNow[slot];
+          WantedBasket wish = wantedNow[slot];
           if (wish != null && included.test(wish)) {
             next.accept(new Waiter(numbersNow[slot], wish));
           }
         });
   }
 
-  synchronized List<Wish> wishes() {
+  synchronized List<WantedBasket> wishes() {
     return List.copyOf(wishes.values());
   }
 
-  /** Resets {@link Wish#endsBelow} of every basket, so that no checkout is marked to expire. */
+  /**
+   * Resets {@link WantedBasket#endsBelow} of every basket, so that no checkout is marked to expire.
+   */
   synchronized void forgetEnds() {
     wishes.values().forEach(wish -> wish.endsBelow = 0);
   }
@@ -330,7 +332,7 @@ final class PoolQueue {
   /** Returns the total quantity of a product that the waiting checkouts want. */
   synchronized long awaited(String product) {
     long units = 0;
-    for (Wish wish : wishes.values()) {
+    for (WantedBasket wish : wishes.values()) {
       for (Basket.Line line : wish.lines()) {
         units += line.name().equals(product) ? (long) wish.waiting * line.quantity() : 0;
       }
@@ -351,7 +353,7 @@ final class PoolQueue {
     return early;
   }
 
-  /** Returns the sum of {@link Wish#weight} over the distinct baskets in this queue. */
+  /** Returns the sum of {@link WantedBasket#weight} over the distinct baskets in this queue. */
   synchronized long weight() {
     return weight;
   }

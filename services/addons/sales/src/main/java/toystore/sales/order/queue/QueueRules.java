@@ -101,7 +101,7 @@ public final class QueueRules {
   void abandon(List<Long> numbers) {
     ByteBudget budget = new ByteBudget();
     numbers.stream()
-        .takeWhile(number -> budget.admits(book.journal().entry(number).bytes()))
+        .takeWhile(number -> budget.tryAdd(book.journal().entry(number).bytes()))
         .forEach(number -> end(number, true));
   }
 

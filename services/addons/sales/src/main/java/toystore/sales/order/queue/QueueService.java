@@ -53,7 +53,7 @@ public final class QueueService implements Queues {
    * How long a new leader's first admission of a ticket waits for the catalog to say which pools
    * have doors.
    */
-  private static final Duration DOOR_PATIENCE = Duration.ofSeconds(1);
+  private static final Duration DOOR_TIMEOUT = Duration.ofSeconds(1);
 
   private static final int SEED_BYTES = 32;
 
@@ -156,7 +156,7 @@ public final class QueueService implements Queues {
   public Function<String, Door> doors() throws InterruptedException {
     long term = proposer.term();
     if (askedDoorsInTerm != term) {
-      Deadline deadline = Deadline.in(DOOR_PATIENCE);
+      Deadline deadline = Deadline.in(DOOR_TIMEOUT);
       try {
         lock(deadline);
         try {
@@ -173,10 +173,10 @@ public final class QueueService implements Queues {
   }
 
   @Override
-  public boolean concern(CheckoutAttempt attempt) {
+  public boolean appliesTo(CheckoutAttempt attempt) {
     BasketHold wanted = requireNonNull(attempt.wanted());
     return (attempt.request() instanceof CheckoutRequest.Create create && create.waits())
-        || bringsPlaces(wanted)
+        || bringsPoolUnits(wanted)
         || wanted.lines().stream().anyMatch(line -> rows.hasQueue(line.name()));
   }
 
@@ -186,12 +186,12 @@ public final class QueueService implements Queues {
    * that the pool has a queue. The catalog would not report the queue either, because it does so
    * only if it must hold additional units of that pool.
    */
-  private static boolean bringsPlaces(BasketHold wanted) {
+  private static boolean bringsPoolUnits(BasketHold wanted) {
     return wanted.brought() != null && wanted.brought().size() > 1;
   }
 
   @Override
-  public void outdated() {
+  public void markStale() {
     nextPoll = Deadline.in(Duration.ZERO);
   }
 

@@ -69,8 +69,8 @@ public final class RoundPlanner {
   private final Pace pace;
   private final long nowMs;
   private final long revision;
-  private final Share served = new Share();
-  private final Share marked = new Share();
+  private final ChangeLimit served = new ChangeLimit();
+  private final ChangeLimit marked = new ChangeLimit();
   private final List<Long> ends = new ArrayList<>();
   private final List<CheckoutRow> turns = new ArrayList<>();
   private final Map<String, Obstacle> obstacles = new HashMap<>();
@@ -155,7 +155,7 @@ public final class RoundPlanner {
    * @param otherBytes the bytes of the round's {@link ByteBudget} that the new requests need
    */
   public void serve(int otherBytes) {
-    var _ = served.budget.admits(otherBytes);
+    var _ = served.budget.tryAdd(otherBytes);
     List<String> pools = new ArrayList<>(new TreeSet<>(room.queues().keySet()));
     // Begin at a pseudo-random pool, so that one long queue cannot fill every round.
     Collections.rotate(pools, Long.hashCode(book.journal().count() * 0x9e3779b97f4a7c15L));
@@ -163,19 +163,19 @@ public final class RoundPlanner {
   }
 
   private void serve(String name, PoolQueue queue) {
-    Set<Wish> candidates = new HashSet<>();
+    Set<WantedBasket> candidates = new HashSet<>();
     boolean ending = false;
-    for (Wish wish : queue.wishes()) {
+    for (WantedBasket wish : queue.wishes()) {
       if (!setup.equals(wish.setup)) {
         wish.prospect = prospect(wish, name);
         wish.setup = setup;
         wish.lacks = null;
       }
-      if (wish.prospect == Wish.Prospect.ENDS) {
+      if (wish.prospect == WantedBasket.Prospect.ENDS) {
         // Mark all checkouts that wait for this basket so far. They expire even if the seller
         // undoes the change before the rounds have reached all of them.
         wish.endsBelow = revision + 1;
-      } else if (wish.prospect == Wish.Prospect.OPEN && !stillLacks(wish)) {
+      } else if (wish.prospect == WantedBasket.Prospect.OPEN && !stillLacks(wish)) {
         candidates.add(wish);
       }
       ending |= wish.endsBelow > 0;
@@ -188,19 +188,21 @@ public final class RoundPlanner {
     }
   }
 
-  private Wish.Prospect prospect(Wish wish, String pool) {
+  private WantedBasket.Prospect prospect(WantedBasket wish, String pool) {
     Demand demand = stock.demand(wish.lines(), true);
     if (demand.problem() != null || !usesQueue(wish.lines(), pool)) {
-      return Wish.Prospect.ENDS;
+      return WantedBasket.Prospect.ENDS;
     }
-    CheckoutAnswer.Barred time = demand.outOfTime();
+    CheckoutAnswer.Barred time = demand.saleTimeRefusal();
     if (time == null) {
-      return Wish.Prospect.OPEN;
+      return WantedBasket.Prospect.OPEN;
     }
-    return time.reason() == Refusal.Reason.CLOSED ? Wish.Prospect.ENDS : Wish.Prospect.NOT_OPEN;
+    return time.reason() == Refusal.Reason.CLOSED
+        ? WantedBasket.Prospect.ENDS
+        : WantedBasket.Prospect.NOT_OPEN;
   }
 
-  private boolean stillLacks(Wish wish) {
+  private boolean stillLacks(WantedBasket wish) {
     return wish.lacks != null && stock.atBest(requireNonNull(stock.row(wish.lacks))) < wish.needs;
   }
 
@@ -208,7 +210,7 @@ public final class RoundPlanner {
    * Returns the demand of a basket if the stock would be enough for it after the release of all
    * open holds. Otherwise it stores the first shortage in {@code wish}, and returns null.
    */
-  private @Nullable Demand ifItMayFit(Wish wish) {
+  private @Nullable Demand ifItMayFit(WantedBasket wish) {
     if (stillLacks(wish)) {
       return null;
     }
@@ -257,7 +259,7 @@ public final class RoundPlanner {
     }
   }
 
-  private void giveTurns(Article pool, PoolQueue queue, Set<Wish> candidates) {
+  private void giveTurns(Article pool, PoolQueue queue, Set<WantedBasket> candidates) {
     Iterator<PoolQueue.Waiter> waiters = queue.inOrder(candidates::contains);
     while (!candidates.isEmpty() && waiters.hasNext()) {
       PoolQueue.Waiter next = waiters.next();
@@ -293,7 +295,7 @@ public final class RoundPlanner {
     } else {
       turns.add(checkout);
       stock.take(demand, checkout.customer());
-      stock.addPlace(requireNonNull(checkout.customer()), pool.name(), checkout.basket(), -1);
+      stock.changeWaiting(requireNonNull(checkout.customer()), pool.name(), checkout.basket(), -1);
       countTurn(pool);
     }
     leaving.merge(pool.name(), 1, Integer::sum);
@@ -304,12 +306,12 @@ public final class RoundPlanner {
    * Limits the number and the total size of one kind of change in a round. There is one limit for
    * the checkouts that are served, and one for those that are marked to expire.
    */
-  private final class Share {
+  private final class ChangeLimit {
     final ByteBudget budget = new ByteBudget();
     int changes;
 
     boolean admits(CheckoutRow checkout) {
-      boolean fits = changes++ < MAX_CHANGES && budget.admits(checkout.bytes());
+      boolean fits = changes++ < MAX_CHANGES && budget.tryAdd(checkout.bytes());
       againAtMs = fits ? againAtMs : nowMs;
       return fits;
     }

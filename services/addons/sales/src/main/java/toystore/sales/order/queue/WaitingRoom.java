@@ -114,9 +114,9 @@ public final class WaitingRoom implements WaitingList, JournalRows.Index {
    */
   List<Long> leavesDraw(JournalRecord record) {
     return switch (record.entry()) {
-      case PoolDrawn(Draw draw, _) -> queue(draw.name()).placeAllBut(draw.entries());
+      case PoolDrawn(Draw draw, _) -> queue(draw.name()).assignPositionsExcept(draw.entries());
       case CheckoutEntry change when isTurn(change) ->
-          queue(poolOf(change.checkout())).placeAllBut(0);
+          queue(poolOf(change.checkout())).assignPositionsExcept(0);
       default -> List.of();
     };
   }

@@ -43,7 +43,7 @@ import toystore.protocol.api.SalesQuery;
 public final class BookingScan {
   private static final int MAX_ROWS = 1_000;
   private static final BigDecimal NOTHING = BigDecimal.valueOf(0, 2);
-  private static final Pattern PLACE =
+  private static final Pattern CURSOR =
       Pattern.compile("([0-9]{1,18})-([0-9]{1,18})-(([0-9]{1,18})-([0-9]{1,18})-[0-9a-f]{16})");
 
   private final OrderLog log;
@@ -73,16 +73,16 @@ public final class BookingScan {
     if (first != null) {
       throw new ApiException(410, RevenuePage.ARCHIVED + first);
     }
-    Matcher place = PLACE.matcher(after == null ? "" : after);
+    Matcher cursor = CURSOR.matcher(after == null ? "" : after);
     if (after == null) {
       end = now;
-    } else if (place.matches()) {
-      orders = Long.parseLong(place.group(1));
-      records = Long.parseLong(place.group(2));
-      end = new OrderLog.Counts(Long.parseLong(place.group(4)), Long.parseLong(place.group(5)));
+    } else if (cursor.matches()) {
+      orders = Long.parseLong(cursor.group(1));
+      records = Long.parseLong(cursor.group(2));
+      end = new OrderLog.Counts(Long.parseLong(cursor.group(4)), Long.parseLong(cursor.group(5)));
       if (end.orders() > now.orders()
           || end.records() > now.records()
-          || !endPlace().equals(place.group(3))) {
+          || !endCursor().equals(cursor.group(3))) {
         throw new ApiException(
             410, "a restore or an archive has ended this list; read from the beginning");
       }
@@ -92,7 +92,7 @@ public final class BookingScan {
     orders = Math.max(orders, archived.orders());
   }
 
-  private String endPlace() {
+  private String endCursor() {
     LoggedOrder order = end.orders() == 0 ? null : log.lookup().byNumber(end.orders() - 1);
     JournalRecord record = journal.record(end.records() - 1);
     return end.orders()
@@ -127,7 +127,7 @@ public final class BookingScan {
         return new Found<>(found, null);
       }
     } while (found.size() < MAX_ROWS - 1 && !enough.passed());
-    return new Found<>(found, orders + "-" + records + "-" + endPlace());
+    return new Found<>(found, orders + "-" + records + "-" + endCursor());
   }
 
   private void add(LoggedOrder order) {
@@ -163,7 +163,7 @@ public final class BookingScan {
       addBack(time, made.from().order(), made.cents(), label, views.refund(record, null));
     } else if (record.entry() instanceof PaidOut paid) {
       // The order may be archived, so take its details from the record of its first refund.
-      long refund = journal.list(OrderCancelled.of(paid.order()), -1, 1).getFirst();
+      long refund = journal.list(OrderCancelled.indexId(paid.order()), -1, 1).getFirst();
       OrdersSince.Sale order = ((OrderCancelled) journal.entry(refund)).from().order();
       addBack(time, order, -paid.cents(), PaidBy.OWED, null);
       addBack(time, order, paid.cents(), paid.paidBy(), null);

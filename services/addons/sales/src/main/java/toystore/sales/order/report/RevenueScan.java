@@ -36,7 +36,7 @@ import toystore.protocol.api.SalesQuery;
  */
 final class RevenueScan implements UnitCounter {
   private static final int MAX_LINES = 10_000;
-  private static final Pattern PLACE = Pattern.compile("([0-9]{1,18})-([0-9]{1,18})-[0-9a-f]+");
+  private static final Pattern CURSOR = Pattern.compile("([0-9]{1,18})-([0-9]{1,18})-[0-9a-f]+");
 
   private final OrderLog log;
   private final Journal.View journal;
@@ -99,7 +99,7 @@ final class RevenueScan implements UnitCounter {
     return new RevenuePage(
         begins,
         tally.lines(labels == null ? ProductName::canonical : label -> label),
-        place(),
+        cursor(),
         isAtEnd(),
         null);
   }
@@ -142,8 +142,8 @@ final class RevenueScan implements UnitCounter {
    * Moves the scan to a cursor. Returns false if the cursor does not belong to this replica's
    * history, or if orders after it have been archived.
    */
-  private boolean moveTo(String place) {
-    Matcher parts = PLACE.matcher(place);
+  private boolean moveTo(String cursor) {
+    Matcher parts = CURSOR.matcher(cursor);
     if (!parts.matches()) {
       return false;
     }
@@ -152,10 +152,10 @@ final class RevenueScan implements UnitCounter {
     return orders >= archived.orders()
         && orders <= end.orders()
         && records <= end.records()
-        && place().equals(place);
+        && cursor().equals(cursor);
   }
 
-  private String place() {
+  private String cursor() {
     String ofOrders = orders == archived.orders() ? archived.hash() : order(orders - 1).hash();
     // A replica of another release may continue the scan from this cursor, so its format must not
     // change.

@@ -45,7 +45,7 @@ public record OrderSearch(
     scan.run(
         candidates(),
         order -> {
-          if ((!onlyOwed || log.journal().value(PaidOut.of(order.number())) > 0)
+          if ((!onlyOwed || log.journal().value(PaidOut.indexId(order.number())) > 0)
               && (product == null || product.equals(ProductName.canonical(order.name())))
               && (pool == null || views.hasTakenFrom(pool, order))) {
             found.add(

@@ -44,7 +44,8 @@ public final class OrderTickets {
     long last = journal.value(names);
     // The indexed value normally gives the newest cancellation. It is not set by cancellations from
     // releases that had no tickets, so fall back to the list of all cancellations.
-    List<Long> found = last != 0 && last < end ? List.of(last) : list(OrderCancelled.of(order));
+    List<Long> found =
+        last != 0 && last < end ? List.of(last) : list(OrderCancelled.indexId(order));
     OrderCancelled newest =
         found.isEmpty() ? null : (OrderCancelled) journal.entry(found.getLast());
     this.remaining = newest == null ? quantity : newest.cancellation().remaining();

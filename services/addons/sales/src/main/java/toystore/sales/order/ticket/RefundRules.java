@@ -45,17 +45,17 @@ public final class RefundRules {
             JournalWriter writer,
             CheckoutRequest.Cancel cancel,
             BoughtOrder bought) {
-          RefundDetails terms = termsOf(cancel);
+          RefundDetails requested = detailsOf(cancel);
           if (hasSafeDefaults(journal) && cancel.quantity() > 0) {
-            terms = terms.ifUnused(!Boolean.TRUE.equals(cancel.takesUsed()));
+            requested = requested.ifUnused(!Boolean.TRUE.equals(cancel.takesUsed()));
           }
-          return new RefundRules(journal, cancel, terms, bought).decide(writer, null);
+          return new RefundRules(journal, cancel, requested, bought).decide(writer, null);
         }
 
         @Override
         public CheckoutAnswer atValue(
             JournalBook journal, CheckoutRequest.Cancel cancel, BoughtOrder bought) {
-          return new RefundRules(journal, cancel, termsOf(cancel), bought).atValue();
+          return new RefundRules(journal, cancel, detailsOf(cancel), bought).atValue();
         }
       };
 
@@ -81,19 +81,22 @@ public final class RefundRules {
   private int allFrom;
 
   private RefundRules(
-      JournalBook journal, CheckoutRequest.Cancel cancel, RefundDetails terms, BoughtOrder bought) {
+      JournalBook journal,
+      CheckoutRequest.Cancel cancel,
+      RefundDetails requested,
+      BoughtOrder bought) {
     this.journal = journal;
 
     this.cancel = cancel;
     this.bought = bought;
-    this.details = termsFor(bought, terms);
+    this.details = detailsFor(bought, requested);
     this.tickets = new OrderTickets(journal, cancel.order(), bought.order().quantity());
     this.remainingCents = tickets.remainingCents(bought.order().unitPriceCents());
     this.unusedFrom = tickets.unusedFrom();
     this.allFrom = tickets.allFrom();
   }
 
-  private static RefundDetails termsOf(CheckoutRequest.Cancel cancel) {
+  private static RefundDetails detailsOf(CheckoutRequest.Cancel cancel) {
     return requireNonNullElse(cancel.terms(), RefundDetails.DEFAULT);
   }
 
@@ -108,7 +111,7 @@ public final class RefundRules {
    * difference was free. The buyer then gets real money back, so the refund is booked under {@code
    * counter}.
    */
-  private static RefundDetails termsFor(BoughtOrder bought, RefundDetails asked) {
+  private static RefundDetails detailsFor(BoughtOrder bought, RefundDetails asked) {
     Paid paid = bought.paid();
     boolean waived = paid != null && paid.money() > 0 && PaidBy.isFree(bought.paidBy());
     return waived && !asked.payBack() && asked.paidBy() == null
@@ -136,7 +139,7 @@ public final class RefundRules {
       CheckoutRequest.Cancel cancel,
       BoughtOrder bought,
       Paid parts) {
-    return new RefundRules(journal, cancel, termsOf(cancel), bought).decide(writer, parts);
+    return new RefundRules(journal, cancel, detailsOf(cancel), bought).decide(writer, parts);
   }
 
   private long valueOfTaken() {
@@ -201,7 +204,8 @@ public final class RefundRules {
    */
   private Paid divide(long cents) {
     Paid left = Payments.left(bought, journal, Long.MAX_VALUE);
-    Paid worth = cancel.quantity() == 0 ? left.moneyFirst(cents, bought.unit()) : ofTaken(left);
+    Paid worth =
+        cancel.quantity() == 0 ? left.moneyFirst(cents, bought.currencyUnit()) : ofTaken(left);
     boolean named = !details.divides();
     String payer = PaidBy.of(row(cents, null), bought::paidBy);
     if (named && PaidBy.isFree(payer)) {
@@ -213,7 +217,7 @@ public final class RefundRules {
     Paid paid =
         named
             ? Paid.under(payer, money)
-            : (money == worth.money() ? worth : left).moneyFirst(money, bought.unit());
+            : (money == worth.money() ? worth : left).moneyFirst(money, bought.currencyUnit());
     return paid.plus(new Paid(0, 0, free));
   }
 
@@ -237,11 +241,13 @@ public final class RefundRules {
     var last = new OrderCancelled(cancel.key(), bought, made(), first);
     if (first.cents() < parts.money()) {
       last =
-          byCard != null ? last.rest(PaidBy.CARD, byCard) : last.rest(PaidBy.OWED, parts.staff());
+          byCard != null
+              ? last.nextPart(PaidBy.CARD, byCard)
+              : last.nextPart(PaidBy.OWED, parts.staff());
       writer.append(last);
     }
     if (Math.max(first.cents(), parts.money()) < parts.total()) {
-      writer.append(last.rest(PaidBy.FREE, parts.free()));
+      writer.append(last.nextPart(PaidBy.FREE, parts.free()));
     }
     return answer;
   }

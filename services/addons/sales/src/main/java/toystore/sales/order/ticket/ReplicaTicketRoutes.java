@@ -76,7 +76,7 @@ public final class ReplicaTicketRoutes {
         .serve(SalesCalls.CHECKOUT_TICKETS, read(lists, this::ofCheckout))
         .serve(SalesCalls.ORDER_TICKETS, read(lists, this::ofOrder))
         .serve(SalesCalls.TICKET, read(door, (code, _) -> ticket(code.code())))
-        .serve(SalesCalls.ADMISSIONS, read(door, (place, _) -> count(place.at())));
+        .serve(SalesCalls.ADMISSIONS, read(door, (entrance, _) -> count(entrance.at())));
   }
 
   /**
@@ -111,7 +111,7 @@ public final class ReplicaTicketRoutes {
     return new TicketAnswer.Batch(
         answers.stream()
             .map(answer ->
-                budget.admits(bytesOfAdmissions(answer))
+                budget.tryAdd(bytesOfAdmissions(answer))
                     ? answer
                     : new TicketAnswer.Undecided("the answers of the batch were too large"))
             .toList());

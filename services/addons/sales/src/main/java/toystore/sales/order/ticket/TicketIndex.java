@@ -51,8 +51,8 @@ public record TicketIndex(JournalBook journal) implements JournalRows.Index {
     }
   }
 
-  private void count(String at, int tickets, int places, Map<UUID, Long> values) {
-    Map.of(ticketsAt(at), tickets, placesAt(at), places)
+  private void count(String at, int tickets, int seats, Map<UUID, Long> values) {
+    Map.of(ticketsAt(at), tickets, seatsAt(at), seats)
         .forEach((name, change) -> values.put(name, journal.value(name) + change));
   }
 
@@ -68,14 +68,14 @@ public record TicketIndex(JournalBook journal) implements JournalRows.Index {
    * Returns how many tickets, and how many people, are currently admitted at the door {@code at}.
    */
   public AdmissionCount admitted(String at) {
-    return new AdmissionCount(at, journal.value(ticketsAt(at)), journal.value(placesAt(at)));
+    return new AdmissionCount(at, journal.value(ticketsAt(at)), journal.value(seatsAt(at)));
   }
 
   private static UUID ticketsAt(String at) {
     return CheckoutIds.of("admitted tickets", at);
   }
 
-  private static UUID placesAt(String at) {
+  private static UUID seatsAt(String at) {
     return CheckoutIds.of("admitted places", at);
   }
 

@@ -33,12 +33,13 @@ final class TicketPayments {
     for (int unit = 1; unit < upTo.length; unit++) {
       upTo[unit] += upTo[unit - 1];
     }
-    this.unitCents = Paid.unitOf(bought.unit(), upTo);
+    this.unitCents = Paid.unitOf(bought.currencyUnit(), upTo);
   }
 
   Paid of(int unit) {
     return all.hasSeveralParts()
-        ? all.share(upTo[unit], unitCents).minus(all.share(upTo[unit - 1], unitCents))
-        : all.share(values.of(unit), unitCents);
+        ? all.proportionalPart(upTo[unit], unitCents)
+            .minus(all.proportionalPart(upTo[unit - 1], unitCents))
+        : all.proportionalPart(values.of(unit), unitCents);
   }
 }

@@ -26,7 +26,7 @@ final class TicketReader {
    * The format of a cursor in a list of tickets: the order's number, and the ticket's number within
    * that order.
    */
-  private static final Pattern PLACE = Pattern.compile("([0-9]{1,18})-([0-9]{1,7})");
+  private static final Pattern CURSOR = Pattern.compile("([0-9]{1,18})-([0-9]{1,7})");
 
   private final OrderLog log;
   private final TicketCodes codes;
@@ -92,15 +92,15 @@ final class TicketReader {
     long number = firstOrder;
     int unit = 0;
     if (after != null) {
-      Matcher place = PLACE.matcher(after);
-      number = place.matches() ? Long.parseLong(place.group(1)) : -1;
+      Matcher cursor = CURSOR.matcher(after);
+      number = cursor.matches() ? Long.parseLong(cursor.group(1)) : -1;
       if (number < firstOrder || number - firstOrder >= orders) {
         throw ApiException.badRequest(
             "after must name a ticket of this list by its order and unit, such as "
                 + firstOrder
                 + "-1");
       }
-      unit = Integer.parseInt(place.group(2));
+      unit = Integer.parseInt(cursor.group(2));
     }
     List<Ticket> page = new ArrayList<>();
     ByteBudget budget = new ByteBudget();
@@ -124,7 +124,7 @@ final class TicketReader {
         TicketState state = tickets.ticket(unit);
         // Charge the budget for each journal record of the ticket. This limits the reads, and also
         // the size of the answer, because each admission in the answer has a record.
-        if (page.size() == limit || !budget.admits(ByteBudget.FIXED * state.changes())) {
+        if (page.size() == limit || !budget.tryAdd(ByteBudget.FIXED * state.changes())) {
           return new Found<>(page, page.getLast().orderNumber() + "-" + page.getLast().unit());
         }
         Ticket ticket =

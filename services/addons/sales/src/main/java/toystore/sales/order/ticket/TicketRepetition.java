@@ -99,16 +99,16 @@ public final class TicketRepetition {
 
   private void repeat(BufferedReader lines) throws Exception {
     String head = requireNonNullElse(lines.readLine(), "");
-    OrderHead moment = Json.fromJson(head.getBytes(UTF_8), OrderHead.class);
+    OrderHead restorePoint = Json.fromJson(head.getBytes(UTF_8), OrderHead.class);
     boolean withOriginals = logsOriginals.call();
     proposer.awaitEarlierEntries(TIMEOUT);
-    if (!continues(moment)) {
+    if (!continues(restorePoint)) {
       return;
     }
     List<TicketStep> steps = new ArrayList<>();
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
       DroppedTicket dropped = Json.fromJson(line.getBytes(UTF_8), DroppedTicket.class);
-      steps.addAll(steps(dropped, moment, withOriginals));
+      steps.addAll(steps(dropped, restorePoint, withOriginals));
       if (steps.size() >= STEPS_OF_ENTRY) {
         var _ = proposer.changeTickets(steps, TIMEOUT);
         steps = new ArrayList<>();
@@ -124,11 +124,11 @@ public final class TicketRepetition {
    * was written. A host that has missed a later restore can still have an old file, which is about
    * different orders.
    */
-  private boolean continues(OrderHead moment) {
-    JournalRecord restored = log.journal().record(moment.records());
+  private boolean continues(OrderHead restorePoint) {
+    JournalRecord restored = log.journal().record(restorePoint.records());
     return restored != null
-        && restored.orders() == moment.orders()
-        && restored.equals(restored.after(new RunningHash(), moment.recordHash()));
+        && restored.orders() == restorePoint.orders()
+        && restored.equals(restored.after(new RunningHash(), restorePoint.recordHash()));
   }
 
   /**
@@ -136,12 +136,13 @@ public final class TicketRepetition {
    * has changed since the restore. In that case, either an earlier leader has already repeated the
    * changes, or they would overrule a later decision of the staff.
    */
-  private List<TicketStep> steps(DroppedTicket dropped, OrderHead moment, boolean withOriginals) {
+  private List<TicketStep> steps(
+      DroppedTicket dropped, OrderHead restorePoint, boolean withOriginals) {
     TicketEntry first = dropped.changes().getFirst().entry();
     LoggedOrder order = log.lookup().byNumber(first.order());
     if (order == null
         || new TicketIndex(log.journal())
-            .hasChanged(first.order(), first.unit(), moment.records())) {
+            .hasChanged(first.order(), first.unit(), restorePoint.records())) {
       return List.of();
     }
     OrderTickets tickets = new OrderTickets(log.journal(), order.number(), order.quantity());

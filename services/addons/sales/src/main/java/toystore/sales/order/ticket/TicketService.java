@@ -118,14 +118,15 @@ public final class TicketService {
     if (scan == null || scan.undo()) {
       return step;
     }
-    List<PoolUse> places = Door.places(product(found.order()), found.uses(), doors.current());
+    List<PoolUse> places =
+        Door.doorsOfTicket(product(found.order()), found.uses(), doors.current());
     return new TicketStep(
         step.key(),
         step.order(),
         step.quantity(),
         step.unit(),
         new TicketStep.Scan(
-            scan.replacements(), scan.at(), UsesChange.places(places, scan.at()), false, null),
+            scan.replacements(), scan.at(), UsesChange.unitsOfPool(places, scan.at()), false, null),
         step.by(),
         null);
   }
@@ -151,7 +152,9 @@ public final class TicketService {
                 ? new TicketStep.Scan(
                     codes.replacementsBefore(asked.code(), order, log.journal()),
                     asked.at(),
-                    asked.at().equals(product(order)) ? 1 : UsesChange.places(uses, asked.at()),
+                    asked.at().equals(product(order))
+                        ? 1
+                        : UsesChange.unitsOfPool(uses, asked.at()),
                     asked.undo(),
                     admissionOf(asked))
                 : null;

@@ -35,7 +35,7 @@ public record TicketState(
    * Returns the ticket as clients see it. The product's name is converted to its canonical form,
    * because the first release stored names as they were typed.
    */
-  Ticket view(TicketCode code, LoggedOrder order, @Nullable Integer places) {
+  Ticket view(TicketCode code, LoggedOrder order, @Nullable Integer seats) {
     return new Ticket(
         code.text(),
         code.order(),
@@ -43,7 +43,7 @@ public record TicketState(
         ProductName.canonical(order.name()),
         cancelled ? Ticket.State.CANCELLED : Ticket.State.VALID,
         admissions,
-        places,
+        seats,
         null,
         null,
         null,

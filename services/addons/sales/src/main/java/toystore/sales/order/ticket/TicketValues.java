@@ -49,9 +49,10 @@ public final class TicketValues {
     this.order = order;
     valid.set(1, order.quantity() + 1);
     long left = order.unitPriceCents() * order.quantity();
-    for (long number : journal.list(OrderCancelled.of(order.number()), -1, Integer.MAX_VALUE)) {
+    for (long number :
+        journal.list(OrderCancelled.indexId(order.number()), -1, Integer.MAX_VALUE)) {
       if (number < end) {
-        left -= follow(journal, number);
+        left -= applyCancellation(journal, number);
       }
     }
     // Lower the values until their sum does not exceed the unrefunded part of the order's total. If
@@ -69,11 +70,11 @@ public final class TicketValues {
    * Applies the cancellation in the journal record with this number to the tickets, and returns its
    * amount in cents.
    */
-  private long follow(JournalBook journal, long number) {
+  private long applyCancellation(JournalBook journal, long number) {
     OrderCancelled made = (OrderCancelled) journal.entry(number);
     RefundRow row = made.row(() -> 0);
     List<Integer> units = row.units();
-    unitCents = made.from().unit();
+    unitCents = made.from().currencyUnit();
     if (row.partOf() != null) {
       return row.cents();
     } else if (units == null) {

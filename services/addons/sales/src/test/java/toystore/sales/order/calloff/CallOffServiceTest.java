@@ -93,7 +93,7 @@ class CallOffServiceTest {
     var paid = new PayoutMessage(Uuids.fresh(), 2, "cash", null, null);
     var waiting = new PayoutMessage(Uuids.fresh(), 3, "cash", null, null);
     var _ = payouts().pay(paid);
-    String history = season.journal().goingBack().history();
+    String history = season.journal().rollbackState().history();
     season.log.proposer().noteLoss(new WentBack.Report(history, new WentBack(4, false)));
     long records = season.journal().count();
 
@@ -322,8 +322,8 @@ class CallOffServiceTest {
       "An exchange is refused if a call-off came after its hold, but not after a reopening")
   void exchange() throws Exception {
     CheckoutStep.Held early = season.hold("Adult", 1, 3_000);
-    var swap =
-        new CheckoutRequest.Swap(
+    var exchange =
+        new CheckoutRequest.Exchange(
             Uuids.fresh(),
             0,
             List.of(1),
@@ -335,13 +335,16 @@ class CallOffServiceTest {
             null);
     var closed = new CheckoutAnswer.Barred(Refusal.Reason.CLOSED, "Fri", null);
     season.step("Fri Adult=0 cancel");
-    assertThat(season.decide(new CheckoutStep(swap, early, season.bought(0)))).isEqualTo(closed);
+    assertThat(season.decide(new CheckoutStep(exchange, early, season.bought(0))))
+        .isEqualTo(closed);
     season.callOff("Fri");
-    assertThat(season.decide(new CheckoutStep(swap, early, season.bought(0)))).isEqualTo(closed);
+    assertThat(season.decide(new CheckoutStep(exchange, early, season.bought(0))))
+        .isEqualTo(closed);
 
     season.submit(new OrderLogCommand.Fence(season.nowMs() + 1));
     assertThat(
-            season.decide(new CheckoutStep(swap, season.hold("Adult", 1, 3_000), season.bought(0))))
+            season.decide(
+                new CheckoutStep(exchange, season.hold("Adult", 1, 3_000), season.bought(0))))
         .isInstanceOf(CheckoutAnswer.Done.class);
   }
 

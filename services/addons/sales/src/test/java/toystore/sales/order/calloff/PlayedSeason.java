@@ -218,12 +218,12 @@ final class PlayedSeason implements AutoCloseable {
       @Nullable String label,
       @Nullable Long byCard)
       throws Exception {
-    var swap =
-        new CheckoutRequest.Swap(
+    var exchange =
+        new CheckoutRequest.Exchange(
             Uuids.fresh(), order, units, basket(lines), null, label, true, null, byCard);
     BoughtOrder old = bought(order);
     old = old.withLabel(new FullOrders(journal()).paidBy(old.order()));
-    return decide(new CheckoutStep(swap, hold(lines), withPayment(old)));
+    return decide(new CheckoutStep(exchange, hold(lines), withPayment(old)));
   }
 
   CheckoutAnswer cancel(long order, int tickets, @Nullable RefundDetails setup) throws Exception {

@@ -111,7 +111,7 @@ class SameWayBackTest {
     season.callOff("Sat fair");
 
     assertThat(parts(0)).isEqualTo(expected);
-    assertThat(made.shown(true).from().unitCents()).as("for an older front end").isNull();
+    assertThat(made.forFrontEnd(true).from().unitCents()).as("for an older front end").isNull();
   }
 
   @Test
@@ -218,7 +218,7 @@ class SameWayBackTest {
   }
 
   private List<Refund> refundsOf(long order) {
-    return season.journal().list(OrderCancelled.of(order), -1, 100).stream()
+    return season.journal().list(OrderCancelled.indexId(order), -1, 100).stream()
         .map(number -> requireNonNull(season.journal().record(number)))
         .map(record -> new FullOrders(season.journal()).refund(record, null))
         .toList();
@@ -288,9 +288,9 @@ class SameWayBackTest {
 
     var made = (CheckoutAnswer.Refunded) season.cancel(1, 1, RefundDetails.DEFAULT);
 
-    assertThat(made.shown(true).view().owed()).isEqualByComparingTo("10");
-    assertThat(made.shown(false).row().parts()).isNull();
-    assertThat(made.shown(false).from().paid()).isNull();
+    assertThat(made.forFrontEnd(true).view().owed()).isEqualByComparingTo("10");
+    assertThat(made.forFrontEnd(false).row().parts()).isNull();
+    assertThat(made.forFrontEnd(false).from().paid()).isNull();
     assertThat(refundsOf(1)).extracting(Refund::partOf).containsExactly(null, 1);
   }
 

@@ -86,7 +86,7 @@ class CheckoutServiceTest {
     }
 
     @Override
-    public boolean concern(CheckoutAttempt attempt) {
+    public boolean appliesTo(CheckoutAttempt attempt) {
       return false;
     }
 
@@ -96,7 +96,7 @@ class CheckoutServiceTest {
     }
 
     @Override
-    public void outdated() {}
+    public void markStale() {}
   }
 
   CheckoutServiceTest(@TempDir Path directory) throws Exception {
@@ -167,7 +167,7 @@ class CheckoutServiceTest {
 
     log.setLeads(false);
     assertThatThrownBy(() -> decide(create("a", 600))).isInstanceOf(NotLeaderException.class);
-    assertThat(catalog.followed()).as("the leader has given up its holds").isNegative();
+    assertThat(catalog.appliedRecords()).as("the leader has given up its holds").isNegative();
 
     log.setLeads(true);
     answer = () -> GRANTED;

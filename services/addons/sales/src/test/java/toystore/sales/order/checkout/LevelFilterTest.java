@@ -58,7 +58,7 @@ class LevelFilterTest {
     var terms = new RefundDetails(null, true, null, false, null, "cash", false, 100L);
     CheckoutRequest[] batch = {
       new CheckoutRequest.Cancel(KEY, 1, 1, false, null, terms, null, null),
-      new CheckoutRequest.Swap(KEY, 1, List.of(1), LINES, null, "cash", true, null, 100L)
+      new CheckoutRequest.Exchange(KEY, 1, List.of(1), LINES, null, "cash", true, null, 100L)
     };
 
     assertThat(decide(FeatureLevel.SAFE_DEFAULTS, batch)).containsExactly(REFUSED, REFUSED);

@@ -40,7 +40,7 @@ class ReleasedSalesBytesTest {
   void keepsUnitsAndPartsByCard() throws IOException {
     var refund = (OrderCancelled) assertKept("released-tills.txt").getFirst();
 
-    assertThat(refund.from().unit()).isEqualTo(100);
+    assertThat(refund.from().currencyUnit()).isEqualTo(100);
   }
 
   @Test
@@ -66,7 +66,7 @@ class ReleasedSalesBytesTest {
     List<JournalEntry> parts = assertKept("released-refunds.txt");
 
     var first = (OrderCancelled) parts.getFirst();
-    assertThat(requireNonNull(first.refund()).rest("owed", 300))
+    assertThat(requireNonNull(first.refund()).nextPart("owed", 300))
         .isEqualTo(((OrderCancelled) parts.getLast()).refund());
     assertThat(OrderProof.ofHold(first.from().order().holdId()))
         .as("the proof in the file's messages")

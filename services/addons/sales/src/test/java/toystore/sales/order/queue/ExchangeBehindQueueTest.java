@@ -72,7 +72,7 @@ class ExchangeBehindQueueTest {
   }
 
   private static CheckoutRequest exchangeFor(String... products) {
-    return new CheckoutRequest.Swap(
+    return new CheckoutRequest.Exchange(
         Uuids.fresh(), 0, List.of(1), lines(products), null, "cash", true, null, null);
   }
 

@@ -56,9 +56,9 @@ class ExchangeInQueueTest {
     return List.of(new Basket.Line(name, quantity));
   }
 
-  private static CheckoutRequest swap(
+  private static CheckoutRequest exchange(
       int tickets, String name, @Nullable Long expected, @Nullable String paidBy) {
-    return new CheckoutRequest.Swap(
+    return new CheckoutRequest.Exchange(
         Uuids.fresh(),
         0,
         IntStream.rangeClosed(1, tickets).boxed().toList(),
@@ -88,9 +88,9 @@ class ExchangeInQueueTest {
   @Test
   @DisplayName("Kept places pass the queue and the limit, and a repetition gets the same answer")
   void keptPlacesNeverReachTheQueue() throws Exception {
-    CheckoutRequest swap = swap(4, "Family", -100L, "cash");
+    CheckoutRequest exchange = exchange(4, "Family", -100L, "cash");
 
-    CheckoutAnswer.Done made = done(swap);
+    CheckoutAnswer.Done made = done(exchange);
 
     assertThat(made.view())
         .returns("ann", Checkout::customer)
@@ -101,7 +101,7 @@ class ExchangeInQueueTest {
         .returns(false, Refund::payBack)
         .returns(made.view().id(), Refund::exchangedFor);
     assertThat(bob().state()).isEqualTo(Checkout.State.WAITING);
-    assertThat(done(swap))
+    assertThat(done(exchange))
         .returns(true, CheckoutAnswer.Done::replayed)
         .returns(made.view(), CheckoutAnswer.Done::view)
         .returns(made.exchanged(), CheckoutAnswer.Done::exchanged);
@@ -110,7 +110,7 @@ class ExchangeInQueueTest {
   @Test
   @DisplayName("A place that is given back goes to the queue, whose checkout keeps its label")
   void otherPlacesGoBackOnSale() throws Exception {
-    done(swap(2, "Adult", null, "cash"));
+    done(exchange(2, "Adult", null, "cash"));
 
     assertThat(bob())
         .returns(Checkout.State.RESERVED, CheckoutRow::state)
@@ -121,7 +121,7 @@ class ExchangeInQueueTest {
   @Test
   @DisplayName("Without a difference, the old label stays")
   void labelStays() throws Exception {
-    assertThat(done(swap(1, "Adult", 0L, "cash")).view().paidBy()).isEqualTo("card");
+    assertThat(done(exchange(1, "Adult", 0L, "cash")).view().paidBy()).isEqualTo("card");
   }
 
   @Test
@@ -129,16 +129,17 @@ class ExchangeInQueueTest {
   void refusalsChangeNothing() throws Exception {
     long records = log.state().journal().count();
 
-    assertThat(decide(swap(3, "Family", null, null)))
+    assertThat(decide(exchange(3, "Family", null, null)))
         .isEqualTo(new CheckoutAnswer.Barred(Refusal.Reason.OTHERS_WAITING, "Hall", null));
-    assertThat(decide(swap(4, "Family", 0L, "cash")))
+    assertThat(decide(exchange(4, "Family", 0L, "cash")))
         .isEqualTo(new CheckoutAnswer.PriceChanged(300, -100L));
-    assertThat(decide(swap(4, "Family", null, null)))
+    assertThat(decide(exchange(4, "Family", null, null)))
         .asString()
         .contains("400", "-1.00", "paid_by");
-    assertThat(decide(swap(5, "Family", null, "cash"))).isEqualTo(new CheckoutAnswer.TooMany(4));
+    assertThat(decide(exchange(5, "Family", null, "cash")))
+        .isEqualTo(new CheckoutAnswer.TooMany(4));
     catalog.row("Family").closed = true;
-    assertThat(decide(swap(4, "Family", null, "cash")))
+    assertThat(decide(exchange(4, "Family", null, "cash")))
         .isEqualTo(new CheckoutAnswer.Barred(Refusal.Reason.CLOSED, "Family", null));
 
     assertThat(log.state().journal().count()).isEqualTo(records);

@@ -54,7 +54,7 @@ class GoneBackTest {
     done(ann);
     reserved = done(create("cy", false, false)).checkout().id();
     bob = done(create("bob", false, true)).checkout().id();
-    stop = new WentBack.Report(journal().goingBack().history(), new WentBack(0, false));
+    stop = new WentBack.Report(journal().rollbackState().history(), new WentBack(0, false));
   }
 
   private static CheckoutRequest create(String customer, boolean confirm, boolean waits) {
@@ -100,7 +100,7 @@ class GoneBackTest {
             new CheckoutRequest.Purchase(Uuids.fresh(), ONE.getFirst(), "di", null),
             new CheckoutRequest.Confirm(reserved, false),
             cancel(0),
-            new CheckoutRequest.Swap(
+            new CheckoutRequest.Exchange(
                 Uuids.fresh(), 0, List.of(1), ONE, null, null, true, null, null))) {
       assertThat(decide(request)).as("%s", request).isEqualTo(STOPPED);
     }
@@ -131,7 +131,7 @@ class GoneBackTest {
     assertThat(journal().restores()).as("a loss that was settled by hand").isEmpty();
 
     log.proposer()
-        .noteLoss(new WentBack.Report(journal().goingBack().history(), new WentBack(0, false)));
+        .noteLoss(new WentBack.Report(journal().rollbackState().history(), new WentBack(0, false)));
     assertThat(journal().restores()).isEmpty();
     // A host without the backups knows no order number.
     accept(Long.MAX_VALUE);

@@ -39,7 +39,7 @@ final class PlayedLeader {
   void settle() throws Exception {
     for (int calm = 0; calm < 2; ) {
       baskets.update(Deadline.in(Duration.ofMinutes(1)));
-      queues.outdated();
+      queues.markStale();
       calm = queues.poll() ? 0 : calm + 1;
     }
   }

@@ -688,7 +688,10 @@ class QueueServiceTest {
         switch (bound) {
           case "checkouts" -> NewRequests.MAX_WAITING;
           case "queues" -> NewRequests.MAX_QUEUES;
-          default -> NewRequests.MAX_WEIGHT / 2 / Wish.weight(List.of(new Basket.Line("Adult", 1)));
+          default ->
+              NewRequests.MAX_WEIGHT
+                  / 2
+                  / WantedBasket.weight(List.of(new Basket.Line("Adult", 1)));
         };
     WaitingRoom full = new WaitingRoom();
     UUID random = Uuids.fresh();

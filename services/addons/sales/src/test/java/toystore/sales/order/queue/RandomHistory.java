@@ -250,7 +250,7 @@ final class RandomHistory implements AutoCloseable {
     if (step == Step.EXCHANGE) {
       var lines = List.of(new Basket.Line("Adult", 1 + random.nextInt(2)));
       decide(
-          new CheckoutRequest.Swap(
+          new CheckoutRequest.Exchange(
               Uuids.fresh(), order.number(), List.of(unit), lines, null, "cash", true, "t", null));
       return;
     }

@@ -114,7 +114,7 @@ class ReplicaAgreementTest {
       ToLongFunction<String> units = new CustomerUnits(book, "c" + i).read();
       facts.put(
           "units of c" + i,
-          List.of(units.applyAsLong("Hall"), units.applyAsLong(CustomerUnits.placeIn("Hall"))));
+          List.of(units.applyAsLong("Hall"), units.applyAsLong(CustomerUnits.waitingName("Hall"))));
     }
     facts.put("feed", new FeedReader(log, new FeedGaps(log.journal()), null).next(1_000));
     TicketFeature tickets = log.feature(TicketFeature.class);
@@ -124,7 +124,7 @@ class ReplicaAgreementTest {
       TicketState first =
           new OrderTickets(log.journal(), order.number(), order.quantity()).ticket(1);
       facts.put("ticket of " + order.number(), first);
-      facts.put("owed for " + order.number(), log.journal().value(PaidOut.of(order.number())));
+      facts.put("owed for " + order.number(), log.journal().value(PaidOut.indexId(order.number())));
       if (tickets.hasSecret()) {
         facts.put("code of " + order.number(), tickets.codes().current(order, 1, first).text());
       }

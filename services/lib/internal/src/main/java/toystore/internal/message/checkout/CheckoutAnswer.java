@@ -82,10 +82,10 @@ public sealed interface CheckoutAnswer extends CborRecord {
      *     front end that sends such a request can read the parts of the refund, so the answer keeps
      *     them
      */
-    public Refunded shown(boolean divided) {
+    public Refunded forFrontEnd(boolean divided) {
       RefundRow known = divided ? row : row.with(row.cents(), row.payBack(), row.paidBy(), null);
       return new Refunded(
-          cancellation, from.withLabel(from.paidBy()).inUnit(1), known, wallMs, replayed);
+          cancellation, from.withLabel(from.paidBy()).withCurrencyUnit(1), known, wallMs, replayed);
     }
   }
 

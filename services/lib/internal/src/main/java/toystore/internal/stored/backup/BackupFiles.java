@@ -63,7 +63,7 @@ public final class BackupFiles {
   }
 
   /** Opens a backup whose own manifest is damaged, and uses the given manifest instead. */
-  public static BackupFiles assuming(Path directory, BackupManifest manifest) {
+  public static BackupFiles withManifest(Path directory, BackupManifest manifest) {
     return new BackupFiles(directory, manifest);
   }
 

@@ -66,7 +66,7 @@ public enum Door {
    * @param uses the pools from which the ticket took its units
    * @param doors returns the kind of door of the pool with a given name
    */
-  public static List<PoolUse> places(
+  public static List<PoolUse> doorsOfTicket(
       String product, List<PoolUse> uses, Function<String, Door> doors) {
     List<Door> all = uses.stream().map(PoolUse::name).map(doors).toList();
     if (all.stream().allMatch(door -> door == UNLIMITED)) {

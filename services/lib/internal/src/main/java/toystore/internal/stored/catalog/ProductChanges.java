@@ -46,7 +46,7 @@ public record ProductChanges(
    * Returns whether any change adds a pool or changes a sale setup: pools, sale times, a queue or a
    * description.
    */
-  public boolean haveTerms() {
+  public boolean haveSetups() {
     return changes.stream()
         .anyMatch(change -> change.action() == Action.ADD_POOL || change.terms() != null);
   }

@@ -49,15 +49,15 @@ public enum SetupField {
 
   private final Kind kind;
   private final Owner owner;
-  private final int most;
+  private final int maximum;
 
   @SuppressWarnings("ImmutableEnumChecker") // the functions have no state
   private final Function<SetupChange, @Nullable Object> value;
 
-  SetupField(Kind kind, Owner owner, int most, Function<SetupChange, @Nullable Object> value) {
+  SetupField(Kind kind, Owner owner, int maximum, Function<SetupChange, @Nullable Object> value) {
     this.kind = kind;
     this.owner = owner;
-    this.most = most;
+    this.maximum = maximum;
     this.value = value;
   }
 
@@ -111,8 +111,8 @@ public enum SetupField {
    * Returns the field's upper limit: the largest value of a number, or the largest length of a text
    * or a list.
    */
-  public int most() {
-    return most;
+  public int maximum() {
+    return maximum;
   }
 
   /**
@@ -124,7 +124,7 @@ public enum SetupField {
   }
 
   /** Returns whether this field belongs to the {@link Description}. */
-  public boolean describes() {
+  public boolean belongsToDescription() {
     return compareTo(TITLE) >= 0;
   }
 
@@ -132,7 +132,7 @@ public enum SetupField {
    * Returns whether a change of this field can cause one of the {@link SetupRisks}, or can give an
    * evening its default closing time.
    */
-  public boolean isJudged() {
+  public boolean needsRiskCheck() {
     return switch (this) {
       case USES, LISTED, STARTS_AT, PART_OF, DOOR -> true;
       case OPENS_AT, CLOSES_AT, QUEUE, PACE, TITLE, GROUP -> false;

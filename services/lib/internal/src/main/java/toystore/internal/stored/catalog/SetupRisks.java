@@ -171,14 +171,14 @@ public final class SetupRisks {
     }
     boolean hasEvening = pools.stream().anyMatch(pool -> door(pool).isEvening());
     for (Stock pool : pools) {
-      int places = places(product, pool.name());
+      int unitsOfPool = unitsOfPool(product, pool.name());
       String evening = partOf(pool);
-      if (evening != null && places(product, evening) < places) {
+      if (evening != null && unitsOfPool(product, evening) < unitsOfPool) {
         risks.add(
             Risk.neverAccepted(
                 name,
                 "uses the share '%s' without as many places of its evening, so the evening could oversell; it must also use '%s=%d'"
-                    .formatted(pool.name(), evening, places)));
+                    .formatted(pool.name(), evening, unitsOfPool)));
       }
       if (hasEvening && door(pool) == Door.FOR_ALL && pool.saleSetup().described().door() == null) {
         risks.add(
@@ -192,12 +192,12 @@ public final class SetupRisks {
         risks.add(admitsTwice(name, pool, other));
       }
       for (Stock share : isGuest(product) ? List.<Stock>of() : publicShares(pool)) {
-        if (places(product, share.name()) < places) {
+        if (unitsOfPool(product, share.name()) < unitsOfPool) {
           risks.add(
               Risk.needsConsent(
                   name,
                   "can take the places that '%s' holds back for guests, unless it also uses '%s=%d'"
-                      .formatted(pool.name(), share.name(), places)));
+                      .formatted(pool.name(), share.name(), unitsOfPool)));
         }
       }
     }
@@ -212,15 +212,17 @@ public final class SetupRisks {
   private List<Risk> ofNewUses(SetupRisks before, Stock old, Stock product) {
     List<PoolUse> from = uses(old).stream().filter(use -> before.isOnSale(use.name())).toList();
     List<PoolUse> to =
-        uses(product).stream().filter(use -> places(old, use.name()) > 0 || counts(use)).toList();
+        uses(product).stream()
+            .filter(use -> unitsOfPool(old, use.name()) > 0 || isFinitePool(use))
+            .toList();
     List<Risk> risks = new ArrayList<>();
     String risk = new UsesChange(from, to, taken(old)).risk();
     if (risk != null) {
       risks.add(Risk.needsConsent(product.name(), risk + "; uses replaces all pools"));
     }
     for (PoolUse use : from) {
-      long missing = taken(old) * (places(product, use.name()) - use.quantity());
-      if (missing > 0 && counts(use)) {
+      long missing = taken(old) * (unitsOfPool(product, use.name()) - use.quantity());
+      if (missing > 0 && isFinitePool(use)) {
         risks.add(
             Risk.needsConsent(
                 product.name(),
@@ -270,7 +272,10 @@ public final class SetupRisks {
 
   private long takenByFormerProducts(Stock pool) {
     return taken(pool)
-        - users.apply(pool.name()).mapToLong(user -> taken(user) * places(user, pool.name())).sum();
+        - users
+            .apply(pool.name())
+            .mapToLong(user -> taken(user) * unitsOfPool(user, pool.name()))
+            .sum();
   }
 
   /**
@@ -336,7 +341,7 @@ public final class SetupRisks {
     return !product.saleSetup().described().offered();
   }
 
-  private boolean counts(PoolUse use) {
+  private boolean isFinitePool(PoolUse use) {
     Stock pool = rows.apply(use.name());
     return pool == null || !Unlimited.is(pool.stocked());
   }
@@ -368,7 +373,7 @@ public final class SetupRisks {
     return product.saleSetup().uses();
   }
 
-  private static int places(Stock product, String pool) {
-    return UsesChange.places(uses(product), pool);
+  private static int unitsOfPool(Stock product, String pool) {
+    return UsesChange.unitsOfPool(uses(product), pool);
   }
 }

@@ -18,14 +18,14 @@ public record UsesChange(List<PoolUse> from, List<PoolUse> to, long taken) {
   public @Nullable String risk() {
     List<String> risks = new ArrayList<>();
     for (PoolUse use : from) {
-      int places = places(to, use.name());
-      if (places < use.quantity()) {
+      int unitsOfPool = unitsOfPool(to, use.name());
+      if (unitsOfPool < use.quantity()) {
         risks.add(
-            (places == 0 ? "leave the pool '" : "take less of the pool '") + use.name() + "'");
+            (unitsOfPool == 0 ? "leave the pool '" : "take less of the pool '") + use.name() + "'");
       }
     }
     for (PoolUse use : to) {
-      if (taken > 0 && places(from, use.name()) == 0) {
+      if (taken > 0 && unitsOfPool(from, use.name()) == 0) {
         risks.add(
             "join the pool '%s', which does not count the %s that its earlier sales and reservations need"
                 .formatted(use.name(), taken * use.quantity()));
@@ -40,7 +40,7 @@ public record UsesChange(List<PoolUse> from, List<PoolUse> to, long taken) {
    * Returns how many units of a pool one unit of a product takes, given the pools that the product
    * uses.
    */
-  public static int places(List<PoolUse> uses, String pool) {
+  public static int unitsOfPool(List<PoolUse> uses, String pool) {
     return uses.stream().filter(use -> use.name().equals(pool)).mapToInt(PoolUse::quantity).sum();
   }
 }

@@ -42,7 +42,7 @@ public record BoughtOrder(
     return new BoughtOrder(order, customer, uses, label, payment, unitCents);
   }
 
-  public BoughtOrder inUnit(int cents) {
+  public BoughtOrder withCurrencyUnit(int cents) {
     return new BoughtOrder(order, customer, uses, paidBy, paid, cents == 1 ? null : cents);
   }
 
@@ -50,7 +50,7 @@ public record BoughtOrder(
    * Returns the smallest unit of the currency, in cents. When the store divides an amount, each
    * part is a multiple of this unit.
    */
-  public int unit() {
+  public int currencyUnit() {
     return requireNonNullElse(unitCents, 1);
   }
 

@@ -24,7 +24,7 @@ public final class ByteBudget {
   }
 
   /** Adds an item of this size to the used bytes if it fits, and returns whether it fits. */
-  public boolean admits(int bytes) {
+  public boolean tryAdd(int bytes) {
     boolean fits = used == 0 || used + bytes <= BYTES;
     used += fits ? bytes : 0;
     return fits;

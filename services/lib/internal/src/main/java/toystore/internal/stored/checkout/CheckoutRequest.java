@@ -220,7 +220,7 @@ public sealed interface CheckoutRequest extends CborRecord {
    * @param byCard if the buyer gets money back, the cents that are paid back by card
    */
   @CborTag(7)
-  record Swap(
+  record Exchange(
       UUID keyId,
       long order,
       List<Integer> units,

@@ -61,9 +61,9 @@ public record Paid(long shop, long staff, long free) {
    * proportions as the total. If {@code cents} grows by whole currency units, no part of the result
    * shrinks.
    *
-   * @param unit the smallest unit of the currency, in cents; see {@link BoughtOrder#unit}
+   * @param unit the smallest unit of the currency, in cents; see {@link BoughtOrder#currencyUnit}
    */
-  public Paid share(long cents, int unit) {
+  public Paid proportionalPart(long cents, int unit) {
     int step = unitOf(unit, cents, shop, staff, free);
     long paid = scaled(cents, money(), total()) / step * step;
     long online = scaled(paid, shop, money()) / step * step;
@@ -71,12 +71,12 @@ public record Paid(long shop, long staff, long free) {
   }
 
   /**
-   * Splits {@code cents} of the total like {@link #share}, but takes them from the money that was
-   * actually paid first. Only the remainder comes from the free part.
+   * Splits {@code cents} of the total like {@link #proportionalPart}, but takes them from the money
+   * that was actually paid first. Only the remainder comes from the free part.
    */
   public Paid moneyFirst(long cents, int unit) {
     long paid = Math.min(cents, money());
-    return new Paid(shop, staff, 0).share(paid, unit).plus(new Paid(0, 0, cents - paid));
+    return new Paid(shop, staff, 0).proportionalPart(paid, unit).plus(new Paid(0, 0, cents - paid));
   }
 
   /**
@@ -84,7 +84,7 @@ public record Paid(long shop, long staff, long free) {
    * is subtracted from the part that the label belongs to. If it exceeds that part, the excess is
    * subtracted from the other parts.
    */
-  public Paid after(@Nullable String label, long cents) {
+  public Paid afterRefund(@Nullable String label, long cents) {
     long total = Math.max(0, total() - cents);
     long paid = PaidBy.isFree(label) ? Math.min(money(), total) : Math.max(0, money() - cents);
     long online = label == null ? Math.max(0, shop - cents) : Math.min(shop, paid);

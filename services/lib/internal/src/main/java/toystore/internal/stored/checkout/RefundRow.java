@@ -96,7 +96,7 @@ public record RefundRow(
    * Returns the row for the next part of this refund. That part cancels no tickets, and the shop
    * does not pay it.
    */
-  public RefundRow rest(String label, long amount) {
+  public RefundRow nextPart(String label, long amount) {
     return new RefundRow(
         number + 1,
         List.of(),

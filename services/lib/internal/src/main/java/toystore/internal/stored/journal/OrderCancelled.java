@@ -35,7 +35,7 @@ public record OrderCancelled(
    * Returns the id under which the journal's index keeps the number of an order's cancelled units,
    * and the list of the order's cancellations.
    */
-  public static UUID of(long order) {
+  public static UUID indexId(long order) {
     return CheckoutIds.of("order", Long.toString(order));
   }
 
@@ -63,13 +63,13 @@ public record OrderCancelled(
   }
 
   /** Returns the entry for the next part of this refund, which another payer pays. */
-  public OrderCancelled rest(String label, long cents) {
+  public OrderCancelled nextPart(String label, long cents) {
     return new OrderCancelled(
         key.ofNextPart(),
         from,
         new Cancellation(
             cancellation.orderNumber(), 0, false, cancellation.reason(), cancellation.remaining()),
-        requireNonNull(refund).rest(label, cents));
+        requireNonNull(refund).nextPart(label, cents));
   }
 
   /**

@@ -24,7 +24,7 @@ public record PaidOut(RequestKey key, long order, long cents, String paidBy, @Nu
    * Returns the id under which the journal's index keeps the cents that are owed for an order, and
    * the list of the order's payouts.
    */
-  public static UUID of(long order) {
+  public static UUID indexId(long order) {
     return CheckoutIds.of("owed", Long.toString(order));
   }
 

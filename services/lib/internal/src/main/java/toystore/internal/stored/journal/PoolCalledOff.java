@@ -57,7 +57,7 @@ public record PoolCalledOff(
    * #label}. The index has the number of the pool's newest call-off record, and a list with the
    * first record of each call-off.
    */
-  public static UUID withLabel(String label) {
+  public static UUID indexId(String label) {
     return CheckoutIds.of("call-off", label);
   }
 

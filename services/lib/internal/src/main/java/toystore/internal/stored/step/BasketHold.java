@@ -129,7 +129,7 @@ public record BasketHold(
    */
   public Hold part(int index, String name, int units) {
     return new Hold(
-        CheckoutIds.line(holdId, index), name, Demand.further(name, units, brought), keyId);
+        CheckoutIds.line(holdId, index), name, Demand.additionalUnits(name, units, brought), keyId);
   }
 
   /**

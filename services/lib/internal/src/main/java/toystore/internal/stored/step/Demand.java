@@ -122,13 +122,13 @@ public final class Demand {
    */
   Demand less(@Nullable List<Basket.Line> brought) {
     if (brought != null) {
-      needs.replaceAll(
-          need -> new Need(need.article(), further(need.article().name(), need.units(), brought)));
+      needs.replaceAll(need ->
+          new Need(need.article(), additionalUnits(need.article().name(), need.units(), brought)));
     }
     return this;
   }
 
-  static int further(String name, int units, @Nullable List<Basket.Line> brought) {
+  static int additionalUnits(String name, int units, @Nullable List<Basket.Line> brought) {
     return Math.max(0, units - ExchangeLink.unitsOf(name, brought));
   }
 
@@ -179,7 +179,7 @@ public final class Demand {
    * Returns the refusal if a product or pool of the basket is not on sale, or null if all are open.
    * The refusal names one that has closed, or otherwise the one that opens last.
    */
-  public CheckoutAnswer.@Nullable Barred outOfTime() {
+  public CheckoutAnswer.@Nullable Barred saleTimeRefusal() {
     CheckoutAnswer.Barred last = null;
     long lastMs = -1;
     for (Need need : needs) {

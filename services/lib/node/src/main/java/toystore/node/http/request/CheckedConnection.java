@@ -13,9 +13,9 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import toystore.node.overload.ClientConnections;
+import toystore.node.overload.ConnectionState;
 import toystore.node.overload.EndableWait;
 import toystore.node.overload.SlowClientTimeout;
-import toystore.node.overload.Visit;
 
 /** A connection whose requests are checked before Helidon parses and answers them. */
 final class CheckedConnection implements ServerConnection, InterruptableTask<Void>, EndableWait {
@@ -51,7 +51,7 @@ final class CheckedConnection implements ServerConnection, InterruptableTask<Voi
     try {
       helidon.handle(limit);
     } finally {
-      Visit.current().leave();
+      ConnectionState.current().leave();
       clients.closed(client);
       end();
     }

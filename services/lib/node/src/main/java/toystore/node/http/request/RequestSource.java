@@ -17,8 +17,8 @@ import toystore.internal.codec.Json;
 import toystore.internal.http.ApiPaths;
 import toystore.internal.http.ApiProblem;
 import toystore.internal.id.RequestIds;
+import toystore.node.overload.ConnectionState;
 import toystore.node.overload.SlowClientTimeout;
-import toystore.node.overload.Visit;
 
 /**
  * Passes the requests of a connection on to Helidon, one at a time. Helidon calls {@link #get} when
@@ -30,7 +30,7 @@ import toystore.node.overload.Visit;
 final class RequestSource implements Supplier<byte @Nullable []> {
   /**
    * The thread yields after each request without a body. It skips the yield once in this number of
-   * consecutive such requests; {@link #yieldAfterQuery} explains why.
+   * consecutive such requests; {@link #yieldAfterRequestWithoutBody} explains why.
    */
   private static final int YIELD_CYCLE = 8;
 
@@ -58,7 +58,7 @@ final class RequestSource implements Supplier<byte @Nullable []> {
   private int sincePause;
 
   /** The number of requests without a body since the last request with a body. */
-  private long queries;
+  private long requestsWithoutBody;
 
   /**
    * Creates the source of the requests of one connection.
@@ -88,7 +88,7 @@ final class RequestSource implements Supplier<byte @Nullable []> {
     try {
       byte[] part = isComplete() ? nextHead() : nextOfBody();
       if (part != null) {
-        Visit.current().received(bodyBytes, isComplete());
+        ConnectionState.current().received(bodyBytes, isComplete());
       }
       return part;
     } catch (InterruptedException e) {
@@ -114,7 +114,7 @@ final class RequestSource implements Supplier<byte @Nullable []> {
    * Returns the next part of the body. Pauses briefly between the parts of a long body, even if the
    * body is being discarded, so that other connections can run. With a fast client, this thread
    * would otherwise never block. A yield would not be enough, because the JDK prefers threads that
-   * have yielded (see {@link #yieldAfterQuery}).
+   * have yielded (see {@link #yieldAfterRequestWithoutBody}).
    */
   private byte[] nextOfBody() throws InvalidRequestException {
     if (sincePause > BYTES_PER_PAUSE) {
@@ -142,7 +142,7 @@ final class RequestSource implements Supplier<byte @Nullable []> {
   }
 
   private byte @Nullable [] nextHead() {
-    yieldAfterQuery();
+    yieldAfterRequestWithoutBody();
     received.beginRequest();
     sincePause = 0;
     try {
@@ -153,9 +153,9 @@ final class RequestSource implements Supplier<byte @Nullable []> {
       RequestHead head =
           RequestHead.parse(received.array(), received.from(), length, secure, hosts);
       responses.beginResponse(isHeadRequest());
-      Visit.current().begin(head.postedTo());
+      ConnectionState.current().begin(head.postedTo());
       bodyBytes = Math.max(0, head.bodyLength());
-      queries = head.bodyLength() == 0 ? queries + 1 : 0;
+      requestsWithoutBody = head.bodyLength() == 0 ? requestsWithoutBody + 1 : 0;
       if (head.bodyLength() == RequestHead.CHUNKED) {
         chunks = new ChunkedBody(received);
       } else {
@@ -183,8 +183,8 @@ final class RequestSource implements Supplier<byte @Nullable []> {
    */
   // The yield affects only the speed. Correctness does not depend on the scheduler.
   @SuppressWarnings("ThreadPriorityCheck")
-  private void yieldAfterQuery() {
-    if (queries % YIELD_CYCLE != 0) {
+  private void yieldAfterRequestWithoutBody() {
+    if (requestsWithoutBody % YIELD_CYCLE != 0) {
       Thread.yield();
     }
   }

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.helidon.common.buffers.BufferData;
 import io.helidon.common.buffers.DataWriter;
+import toystore.node.overload.ConnectionState;
 import toystore.node.overload.SlowClientTimeout;
-import toystore.node.overload.Visit;
 
 /**
  * Writes responses to a client. Writes a long response in parts, so that the {@link
@@ -75,11 +75,11 @@ final class ResponseWriter implements DataWriter {
     String status = new String(new char[] {at(response, 9), at(response, 10), at(response, 11)});
     if (status.startsWith("1")) {
       // This is an interim response, such as 100 Continue. The final response is still to come.
-      Visit.current().beforeInterimResponse();
+      ConnectionState.current().beforeInterimResponse();
       return response;
     }
     begins = false;
-    Visit.current().leave();
+    ConnectionState.current().leave();
     if (!toHeadRequest && !status.equals("304")) {
       return response;
     }

@@ -1,0 +1,42 @@
+package toystore.lab.grade;
+
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The facts that the grader has learned about a store during one run. All test stages use the same
+ * instance, so that later stages need not discover these facts again.
+ */
+final class GradedStoreTraits {
+  /**
+   * The notes for the report, without duplicates. They describe, for example, tolerated deviations
+   * in the store's answers and checks that could not be made.
+   */
+  final Set<String> notes = new CopyOnWriteArraySet<>();
+
+  /** Whether purchases are sent as a form, and not as JSON. */
+  volatile boolean takesForms;
+
+  /** Whether any purchase has succeeded. The value of {@link #takesForms} is then settled. */
+  volatile boolean hasSold;
+
+  /**
+   * The reason why the store failed before its first sale, or null. If it is set, the remaining
+   * stages are skipped, because they would fail in the same way.
+   */
+  volatile @Nullable String cannotSell;
+
+  /**
+   * Whether the stored orders of some replica were still unreadable after the grader had waited for
+   * its full time limit.
+   */
+  volatile boolean ordersUnreadable;
+
+  /**
+   * Whether the replicas of the newly started store still had different orders after the grader had
+   * waited for its full time limit. Later stages then wait only briefly for them to agree at the
+   * start.
+   */
+  volatile boolean differsAtStart;
+}
