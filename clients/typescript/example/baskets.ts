@@ -1,5 +1,5 @@
-// How many places a visitor can hold without paying. A reservation lasts over half an hour once its
-// payment has begun, and meanwhile nobody else can sell its places.
+// How many seats a visitor can hold without paying. A reservation lasts over half an hour once its
+// payment has begun, and meanwhile nobody else can sell its seats.
 
 import type { Checkout } from 'toystore-client';
 import type { Season } from './season.ts';
@@ -31,6 +31,6 @@ export function fits(lines: Line[], season: Season, most: number): boolean {
 export const tooMany = (most: number) =>
   new HttpError(
     409,
-    `You can hold at most ${most} places at a time, in all your unpaid baskets together. ` +
+    `You can hold at most ${most} seats at a time, in all your unpaid baskets together. ` +
       'Choose fewer, or first pay or give up a basket. For a larger group, ask the box office.',
   );

@@ -43,7 +43,7 @@ export class Codes {
     return replaced <= Number((await this.records.trusted.get(basket)) ?? 0);
   }
 
-  /** Also those that the follower has not read yet, or a link would show their codes until then. */
+  /** Also those that the shop has not read from the feed yet, or a link would show their codes. */
   private async replacements(basket: string, tickets: SoldTicket[]): Promise<Replacement[]> {
     const after = await this.records.places.get('feed');
     const { replacements: found = [] } = await this.sales.history(basket);

@@ -44,7 +44,7 @@ await store.changeProducts('demo', [
   ...evening(WOLF, 'Wolf', 21),
   ticket(WOLF, 'Child', '9.00', ['Wolf']),
 ]);
-console.log(`Each evening has 7 places. ${STRINGS} opens in ${DEMO_OPENS_IN} s, with a draw.`);
+console.log(`Each evening has 7 seats. ${STRINGS} opens in ${DEMO_OPENS_IN} s, with a draw.`);
 
 process.env.SHOP_NAME ||= 'Harbour Hall';
 await import('./trial.ts');

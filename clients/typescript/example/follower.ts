@@ -14,7 +14,7 @@ import type { Sales } from './sales.ts';
 /** In a rush the feed never ends, and repairs must get their turn. */
 const EVENTS_IN_A_ROUND = 1_000;
 const PLACE_LOST =
-  'The shop has lost its place in the feed, but the store names no new restore. The shop takes ' +
+  'The shop has lost its cursor in the feed, but the store names no new restore. The shop takes ' +
   'no new baskets. If the store is empty or the wrong one, start the right one. Otherwise delete ' +
   'the directory places: the shop then buys again or refunds each basket that the store lacks.';
 
@@ -46,7 +46,7 @@ export class Follower {
     this.news = news;
   }
 
-  /** After a restore, the places of those who have paid are on sale until this is true. */
+  /** After a restore, the seats of those who have paid are on sale until this is true. */
   async isInStep(): Promise<boolean> {
     const known = (await this.records.places.get('restore')) ?? NO_RESTORE;
     return !this.hasLostPlace && known === (await this.sales.lastRestore());
@@ -64,7 +64,7 @@ export class Follower {
   /** Returns whether the feed has more events. */
   async round(): Promise<boolean> {
     const { places, problems } = this.records;
-    // A shop that lags keeps its place in a restore, so the feed alone would not tell.
+    // A shop that lags keeps its cursor in a restore, so the feed alone would not tell.
     const restore = await this.sales.lastRestore();
     const isNew = restore !== (await places.get('restore'));
     let hasMore = true;
@@ -168,7 +168,7 @@ export class Follower {
   private async hasLost(event: string): Promise<boolean> {
     try {
       for await (const next of this.store.allEvents({ after: event, follow: false })) {
-        if (next.id) break; // The first answer shows that the feed knows the place.
+        if (next.id) break; // The first answer shows that the feed knows the cursor.
       }
       return false;
     } catch (error) {

@@ -18,7 +18,7 @@
 //   SHOP_MAIL_FROM         the sender's address, which a mail server needs
 //   SHOP_TURN_SECONDS      the time from the turn to the beginning of the payment (300)
 //   SHOP_HOLD_SECONDS      the time from there to the end of the reservation (1980)
-//   SHOP_MOST_PLACES       the places of an evening that a visitor can hold without paying (10)
+//   SHOP_MOST_PLACES       the seats of an evening that a visitor can hold without paying (10)
 
 import { Resolver } from 'node:dns/promises';
 import { readFileSync } from 'node:fs';
@@ -92,7 +92,7 @@ const records = recordsIn(setting('SHOP_DATA'));
 const sales = new Sales(store, records);
 const refunds = new Refunds(sales, stripe, records);
 // By default the reservation outlasts the session, with two minutes for the callback. A shorter
-// time frees places sooner, but a slow buyer may then pay for places that are gone.
+// time frees seats sooner, but a slow buyer may then pay for seats that are gone.
 const holdSeconds = count('SHOP_HOLD_SECONDS', SESSION_SECONDS + 120, 86_400);
 const payments = new Payments(store, stripe, records, sales, refunds, holdSeconds);
 

@@ -41,7 +41,7 @@ const knownFrom = (record: string | undefined) => JSON.parse(record ?? '{"moves"
 /** A name can be too long for a file. */
 export const digest = (text: string) => createHash('sha256').update(text).digest('hex').slice(-24);
 
-/** Mails a piece of news to the buyer of a basket, once. */
+/** Mails one news item to the buyer of a basket, once. */
 export async function announce({ news, outbox }: Records, basket: string, item: Item | MoneyItem) {
   const id = digest(JSON.stringify(item));
   if (!(await news.get(id))) await news.insert(id, JSON.stringify(item));

@@ -45,8 +45,8 @@ export function ending({ state, lines, total }: Checkout, isRefunded: boolean, s
   const callOff = season.callOffIn(lines);
   const isOver = ({ name }: { name: string }) =>
     (season.products.get(name)?.availability ?? 'closed') === 'closed';
-  const expired = `Its time is up${season.hasQueue(lines) ? ', or it has lost its place' : ''}.`;
-  const late = isRefunded ? 'The places were gone when your payment arrived.' : expired;
+  const expired = `Its time is up${season.hasQueue(lines) ? ', or it has lost its position' : ''}.`;
+  const late = isRefunded ? 'The seats were gone when your payment arrived.' : expired;
   const other = state === 'released' ? 'You or the seller gave the basket up.' : late;
   const why = callOff ?? (lines.some(isOver) ? CLOSED : other);
   if (isRefunded) {
@@ -54,7 +54,7 @@ export function ending({ state, lines, total }: Checkout, isRefunded: boolean, s
     return ['You get your money back', `${why} ${money}`] as const;
   }
   const rest = callOff && 'You get no tickets. If you have paid, you get your money back.';
-  return ['This basket has ended', `${why} ${rest ?? 'It holds no places.'}`] as const;
+  return ['This basket has ended', `${why} ${rest ?? 'It holds no seats.'}`] as const;
 }
 
 export const NOT_PAID = [
@@ -105,7 +105,7 @@ export function basket(
   if (payment === 'failed') return page(...NOT_PAID, home);
   if (payment === 'pending') {
     const text =
-      'Your bank has not paid yet. If the places are gone by then, you get your money back.';
+      'Your bank has not paid yet. If the seats are gone by then, you get your money back.';
     return page('Waiting for your payment', text, home, 30);
   }
   if (state === 'waiting') {
@@ -127,14 +127,14 @@ export function basket(
   }
   if (state === 'reserved') {
     const until = season.clock(Date.now() + 1000 * expires_in);
-    const text = `The places are yours for about ${Math.ceil(expires_in / 60)} min, until ${until}.`;
+    const text = `The seats are yours for about ${Math.ceil(expires_in / 60)} min, until ${until}.`;
     const actions = html`<form class="card" method="post" action="baskets/${id}/pay">
         ${addressField('Your mail address', buyer?.address)}
         <small>We use it only for your tickets, and to tell you of changes.</small><br />
         <button>${toCents(total) > 0n ? 'Pay' : 'Get the tickets'}</button>
       </form>
       ${abandon('Give up')}`;
-    const title = season.hasQueue(lines) ? 'It is your turn' : 'Your places are reserved';
+    const title = season.hasQueue(lines) ? 'It is your turn' : 'Your seats are reserved';
     // An earlier reload would empty the field while the buyer types.
     return page(title, text, actions, expires_in + 1);
   }
@@ -176,7 +176,7 @@ export const AFTER_RESTORE = {
   ],
   lost: [
     'Your tickets are cancelled',
-    `${FAULT} We could not keep your places, so your tickets are not valid. You get back what you paid for them, unless you already have.`,
+    `${FAULT} We could not keep your seats, so your tickets are not valid. You get back what you paid for them, unless you already have.`,
   ],
   unclear: [
     'We are checking your purchase',
@@ -197,7 +197,7 @@ export function explain(refusal: Refusal, season: Season): string {
         .join(' ');
     case 'out_of_stock': {
       const names = new Set(refusal.lines.map(({ name }) => season.label(name)));
-      return `Too few places are left for ${[...names].join(' and ')}.`;
+      return `Too few seats are left for ${[...names].join(' and ')}.`;
     }
     case 'already_waiting':
       return 'You are already in the queue. The shop lists your basket.';

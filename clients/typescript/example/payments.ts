@@ -41,7 +41,7 @@ export class Payments {
   private readonly refunds: Refunds;
   private readonly holdSeconds: number;
 
-  /** @param holdSeconds how long the places stay reserved once the buyer has begun to pay */
+  /** @param holdSeconds how long the seats stay reserved once the buyer has begun to pay */
   constructor(
     store: ToyStore,
     stripe: Stripe,
@@ -104,7 +104,7 @@ export class Payments {
   async settle(id: string): Promise<PaymentState> {
     if (await this.records.repairs.get(id)) return 'repairing';
     const hadTickets = await this.records.confirmations.get(id);
-    // A restore may bring back the places of a buyer who has got the money back.
+    // A restore may bring back the seats of a buyer who has got the money back.
     if (await this.refunds.coversWhole(id)) return hadTickets ? 'lost' : 'refunded';
     const { checkout, unclear } = await this.sales.history(id);
     // A buyer who has tickets sees them also while Stripe is down. A restore may have lost them.
@@ -148,7 +148,7 @@ export class Payments {
       // Only a final refusal allows a refund. After any other error the orders may exist, so the
       // callback must fail and come again.
       if (!(error instanceof RefusedError) || error.refusal.reason === 'waiting') throw error;
-      // A restore closes all reservations, though their places may be free. It gives no cause.
+      // A restore closes all reservations, though their seats may be free. It gives no cause.
       if (error.refusal.reason === 'expired' && !error.refusal.cause) {
         const isRestored = (await this.sales.lastRestore()) !== NO_RESTORE;
         if (isRestored && (await this.sales.copy(id))) return this.repair(id);

@@ -246,7 +246,7 @@ export class Refunds {
 
   /**
    * Whether a refund by hand ends the valid tickets of its basket. It does once the whole payment
-   * has gone back. A part names no ticket, and may be meant as a discount, so a person decides.
+   * was paid back. A part names no ticket, and may be meant as a discount, so a person decides.
    */
   async endsTickets(basket: string, paid: number, refund: Stripe.Refund): Promise<boolean> {
     // Stripe comes first, because each refund of the shop follows its cancellation in the store.

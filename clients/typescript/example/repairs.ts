@@ -125,7 +125,7 @@ export class Repairs {
       throw new Unclear('the store has lost a refund of tickets for which staff pay');
     }
     if (lost.some((one) => stored.some((other) => hasSameNumber(one, other)))) {
-      throw new Unclear('the store has lost a cancellation, and has another one in its place');
+      throw new Unclear('the store has lost a cancellation, and has another one with its number');
     }
 
     const checkout = kept ?? (await this.buyOrRefund(basket));
@@ -203,7 +203,7 @@ export class Repairs {
       earlier.find(({ state }) => state === 'reserved' || state === 'confirmed') ??
       (await this.reserve(copy, earlier.length));
     if ((await this.sales.lastRestore()) !== this.restore) {
-      // Earlier baskets may need these places now, or may return the missing ones.
+      // Earlier baskets may need these seats now, or may return the missing ones.
       if (checkout) await this.store.release(checkout.id);
       throw new Error('the store was restored again');
     }
@@ -225,7 +225,7 @@ export class Repairs {
       const mayPass =
         code === 404 ||
         ['price_changed', 'not_open', 'others_waiting'].includes(reason) ||
-        // A repair that has failed may still return places.
+        // A repair that has failed may still return seats.
         [...this.failures.values()].some(({ error }) => !(error instanceof Postponed));
       const end = Date.parse((await this.records.repairs.get(copy.id)) ?? '') + PATIENCE_MS;
       if (!mayPass || Date.now() >= end) return undefined;

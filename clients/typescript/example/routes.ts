@@ -41,7 +41,7 @@ export interface Shop {
   url: URL;
   /** How long a buyer has, from the turn, to begin the payment. */
   turnSeconds: number;
-  /** How many places of a pool a visitor can have in unpaid baskets. */
+  /** How many seats of a pool a visitor can have in unpaid baskets. */
   mostPlaces: number;
 }
 
@@ -130,7 +130,7 @@ export function routes(shop: Shop): RequestListener {
   }
 
   async function join(customer: string | undefined, form: URLSearchParams): Promise<string> {
-    if (!customer) throw new HttpError(400, 'The shop needs a cookie to keep your place.');
+    if (!customer) throw new HttpError(400, 'The shop needs a cookie to keep your basket.');
     const lines = [...form]
       .filter(([field, value]) => field.startsWith('quantity:') && Number(value) !== 0)
       .map(([field, value]) => ({

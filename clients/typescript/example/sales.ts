@@ -11,7 +11,7 @@ import type { Records } from './records.ts';
 export const NO_RESTORE = '0';
 export const UUID = /^[0-9a-f-]{36}$/;
 
-/** A basket as the buyer has agreed to it. The time orders the baskets when places are short. */
+/** A basket as the buyer has agreed to it. The time orders the baskets when seats are short. */
 export type Copy = Checkout & { time: number };
 
 /** Where in its basket a checkout stands. The first one has neither field. */
@@ -37,7 +37,7 @@ export type Cancellation = BasketRefund & {
 /** A ticket that has got a new code, and the id of that event in the feed. */
 export type Replacement = Branch & { name: string; unit: number; event: string };
 
-/** What has happened since the sale. Only the follower's loop writes it, so it needs no lock. */
+/** What has happened since the sale. Only the feed's reader writes it, so it needs no lock. */
 export interface History {
   /** The checkout that held the tickets when the shop last looked. */
   checkout: string;

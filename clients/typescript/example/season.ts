@@ -8,7 +8,7 @@ export interface SeasonSettings {
   programme: Programme;
   /** With it, the shop sells only the products that use this pool. */
   pool?: string;
-  /** Takes the place of the seller's zone. */
+  /** Replaces the seller's zone. */
   zone?: string;
 }
 

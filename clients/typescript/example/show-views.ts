@@ -94,7 +94,7 @@ function choices(offers: Offer[], season: Season, turnSeconds: number, typed?: U
       inputmode="numeric" pattern="[0-9]*" title="A whole number" />`;
     return html`<tr>
       <td>
-        <label for="${id}">${kind || 'Ticket'}${places > 1 && ` (${places} places)`}</label>
+        <label for="${id}">${kind || 'Ticket'}${places > 1 && ` (${places} seats)`}</label>
         ${note && html`<br /><small>${note}</small>`}
       </td>
       <td>${season.price(product.price)}</td>

@@ -8,7 +8,7 @@ import type { Season } from './season.ts';
 
 const MAX_LINES = 100;
 
-/** @param standInPort the port of a local stand-in that takes Stripe's place */
+/** @param standInPort the port of a local stand-in that replaces Stripe */
 export function connectToStripe(key: string, standInPort?: string): Stripe {
   const http = Stripe.createNodeHttpClient();
   return new Stripe(key, {

@@ -192,7 +192,7 @@ export function headlineOf(
   season: Season,
 ): Headline | undefined {
   if (item.kind === 'refunded') {
-    // The follower may not have noted the second part yet, so the time also comes from the store.
+    // The feed's reader may not have noted the second part yet, so the store also gives the time.
     const timeOf = (one: BasketRefund) => (noted.find((its) => isSame(its, one)) ?? one).time;
     const own = refunds.filter(({ within, name }) => within === item.within && name === item.name);
     const parts = own.filter((one) => timeOf(one) === item.time);

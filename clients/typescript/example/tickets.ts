@@ -141,7 +141,7 @@ export class Tickets {
     });
   }
 
-  /** Cancels tickets whose money has gone back. The place of a used one is not sold again. */
+  /** Cancels tickets whose money was paid back. The seat of a used one is not sold again. */
   async cancelRepaid(tickets: SoldTicket[], why: { reason: string; amount?: Money }) {
     // The free ones come first. After a crash, only money that is left over brings the shop here.
     const sorted = tickets.toSorted((a, b) => Number(a.value) - Number(b.value));

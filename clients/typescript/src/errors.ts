@@ -48,14 +48,14 @@ export class UnknownOutcomeError extends StoreError {
   }
 }
 
-/** The reader's place in the feed is gone. Read it all again, and compare with your records. */
+/** The reader's cursor in the feed is gone. Read it all again, and compare with your records. */
 export class PlaceLostError extends StoreError {
   override readonly name = 'PlaceLostError';
   readonly restores: readonly Restore[];
 
   /**
-   * @param restores all restores of the store, oldest first; any of them can have lost the place.
-   *   Without one, the orders after the place are archived, or it belongs to another store
+   * @param restores all restores of the store, oldest first; any of them can have lost the cursor.
+   *   Without one, the orders after the cursor are archived, or it belongs to another store
    */
   constructor(gone: StoreError, restores: readonly Restore[]) {
     super(gone.message, { status: gone.status, details: gone.details });

@@ -97,7 +97,7 @@ function target(route: string, parts: Parts): string {
   }
   const [unused] = route.includes('{') ? [] : Object.keys(path);
   if (unused !== undefined) {
-    throw new TypeError(`the route has no place for {${unused}}`);
+    throw new TypeError(`the route has no placeholder {${unused}}`);
   }
   const filled = route.replace(/\{(\w+)\}/g, (_, name: string) => {
     const segment = encode(name, path[name] ?? '');

@@ -86,7 +86,7 @@ export class ToyStore extends Api {
   }
 
   /**
-   * Reserves all lines or none. With `wait`, the checkout can get a place in a queue instead. A
+   * Reserves all lines or none. With `wait`, the checkout can get a position in a queue instead. A
    * repeated key returns its checkout even if that has ended, so look at the state.
    */
   async createCheckout(basket: T.Basket, options?: T.WriteOptions): Promise<T.Checkout> {
@@ -107,7 +107,7 @@ export class ToyStore extends Api {
    * store that fails after the first answer only delays it.
    *
    * @returns the checkout as it was last read: reserved if it has its turn, released or expired if
-   *   it has lost its place, and waiting if `longestMs` has passed. It then keeps its place
+   *   it has lost its position, and waiting if `longestMs` has passed. It then keeps its position
    */
   async awaitTurn(
     id: string,
@@ -161,7 +161,7 @@ export class ToyStore extends Api {
     return (await data(confirmed)) as T.ConfirmedCheckout;
   }
 
-  /** Returns the reserved units, or gives up the place in a queue. */
+  /** Returns the reserved units, or gives up the position in a queue. */
   async release(id: string, options?: T.CallOptions): Promise<T.Checkout> {
     return data(
       this.post('/checkouts/{id}/release', { ...callOptions(options), path: { id }, body: {} }),
@@ -225,7 +225,7 @@ export class ToyStore extends Api {
   }
 
   /**
-   * Cancels tickets of an order and sells others in their place, all or nothing. A difference other
+   * Cancels tickets of an order and sells others instead, all or nothing. A difference other
    * than 0 needs `paid_by`.
    */
   async exchange(
@@ -312,7 +312,7 @@ export class ToyStore extends Api {
   }
 
   /**
-   * Lets the holder of a code in, once at each place. A `RefusedError` has the reason and the
+   * Lets the holder of a code in, once at each door. A `RefusedError` has the reason and the
    * ticket, and status 404 means that no ticket has this code.
    *
    * @param at a pool from which the ticket took units, or its product if it took none
@@ -321,7 +321,7 @@ export class ToyStore extends Api {
     return this.#scan({ code, at }, options);
   }
 
-  /** Takes an admission back, so that the ticket can be admitted at that place again. */
+  /** Takes an admission back, so that the ticket can be admitted at that door again. */
   async undoAdmission(
     code: string,
     at: string,
@@ -335,7 +335,7 @@ export class ToyStore extends Api {
     return (await data(scanned)) as T.ScannedTicket;
   }
 
-  /** How many are admitted at a place now. The count can lag by 2 s. */
+  /** How many are admitted at a door now. The count can lag by 2 s. */
   async admissionCount(at: string, options?: T.CallOptions): Promise<T.AdmissionCount> {
     return data(this.get('/admissions', { ...callOptions(options), query: { at } }));
   }
@@ -376,7 +376,7 @@ export class ToyStore extends Api {
           yield event;
         }
       }
-      // Also an empty page has a link, which turns `now` into a place.
+      // Also an empty page has a link, which turns `now` into a cursor.
       after = page?.next ?? events.at(-1)?.id ?? after;
       if (events.length === 0) {
         if (!follow) {

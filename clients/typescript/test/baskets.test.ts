@@ -1,4 +1,4 @@
-// How many places one visitor can hold without paying.
+// How many seats one visitor can hold without paying.
 
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
@@ -6,7 +6,7 @@ import { test, type TestContext } from 'node:test';
 import { product } from './fake-store.ts';
 import { visit, World } from './fake-world.ts';
 
-const REFUSED = /^409[^]*at most 4 places/;
+const REFUSED = /^409[^]*at most 4 seats/;
 const ACCEPTED = /^303/;
 
 /** The visitor has bought four seats, which count no more. */
@@ -32,16 +32,16 @@ async function start(t: TestContext) {
   return { store, choose, reserved };
 }
 
-test('a basket with too many places never reaches the store, and comes back as typed', async (t) => {
+test('a basket with too many seats never reaches the store, and comes back as typed', async (t) => {
   const { store, choose } = await start(t);
-  assert.match(await choose('Seat=294'), /^409[^]*at most 4 places[^]*value="294"/);
+  assert.match(await choose('Seat=294'), /^409[^]*at most 4 seats[^]*value="294"/);
   for (const lines of ['Seat=3,Box=2', 'Family=2', 'Pass=3,Late=2', 'Poster=5', 'Table=1,Seat=1']) {
     assert.match(await choose(lines), REFUSED, lines);
   }
   assert.equal(store.state.checkouts.length, 1);
 });
 
-test('each evening counts by itself, and one ticket may have more places', async (t) => {
+test('each evening counts by itself, and one ticket may have more seats', async (t) => {
   const { choose } = await start(t);
   assert.match(await choose('Late=4,Poster=4'), ACCEPTED);
   assert.match(await choose('Table=1'), ACCEPTED);
@@ -63,7 +63,7 @@ test("a visitor's unpaid baskets count together, but a repeated form once", asyn
   assert.equal(store.state.free, 300 - 4 - 3 - 2);
 });
 
-test('of baskets that are sent at the same moment, only those that fit stay', async (t) => {
+test('of baskets that are sent at the same time, only those that fit stay', async (t) => {
   const { choose, reserved } = await start(t);
   await Promise.all(Array.from({ length: 6 }, () => choose('Seat=2')));
 

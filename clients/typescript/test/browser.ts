@@ -80,7 +80,7 @@ export function browserTests(example: ExampleStore): void {
     await shows('Hamlet', '2 evenings from Friday');
     await page.getByRole('link', { name: TITLE }).click();
     await shows(TITLE, MARKUP);
-    await page.getByLabel('Family (4 places)').fill('2');
+    await page.getByLabel('Family (4 seats)').fill('2');
     await press('Join the queue');
     await shows('Sorry', `Your limit for ${TITLE} leaves you 6.`);
     await page.getByRole('link', { name: 'Back' }).click();
@@ -114,7 +114,7 @@ export function browserTests(example: ExampleStore): void {
     await shows('A stand-in for Stripe', '€175.10');
     assert.ok(
       ((await store.checkout(id)).expires_in ?? 0) > 31 * 60,
-      'the places outlast the session',
+      'the seats outlast the session',
     );
     await press('Pay by card');
     await shows('Your tickets', MARKUP);
@@ -151,7 +151,7 @@ export function browserTests(example: ExampleStore): void {
 
     const quantity = -(await store.pool('Run')).quantity;
     await store.changeProducts('test', [{ action: 'adjust', name: 'Run', quantity }]);
-    await until('the pool has no reserved places', async () => !(await store.pool('Run')).reserved);
+    await until('the pool has no reserved seats', async () => !(await store.pool('Run')).reserved);
     await page.goto(example.shopUrl);
     await shows(TITLE, 'Sold out');
     await page.getByRole('link', { name: 'Erase my mail address' }).click();
@@ -189,13 +189,13 @@ export function browserTests(example: ExampleStore): void {
     await shows('Hamlet', 'Premiere');
     await page.getByLabel('Adult').first().fill('8');
     await press('Reserve');
-    await shows('Sorry', 'Too few places are left for Hamlet · Friday');
+    await shows('Sorry', 'Too few seats are left for Hamlet · Friday');
     assert.equal(await page.getByLabel('Adult').first().inputValue(), '8');
     await page.goBack();
     assert.equal(await page.getByLabel('Adult').first().inputValue(), '8');
     await page.getByLabel('Adult').first().fill('2');
     await press('Reserve');
-    await shows('Your places are reserved', '€79.00');
+    await shows('Your seats are reserved', '€79.00');
     await page.getByLabel('Your mail address').fill('ada@example');
     await press('Pay');
     await shows('Check your address', 'one whole mail address');

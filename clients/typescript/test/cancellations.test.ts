@@ -1,4 +1,4 @@
-// What a buyer hears, and what the shop pays, when tickets are cancelled or money goes back.
+// What a buyer hears, and what the shop pays, when tickets are cancelled or money is paid back.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

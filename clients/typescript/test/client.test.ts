@@ -497,7 +497,7 @@ suite('exact values', () => {
 });
 
 suite('the feed and streams', { concurrency: true }, () => {
-  test('the feed resumes at its place after failures', async (t) => {
+  test('the feed resumes at its cursor after failures', async (t) => {
     const front = await frontEnd(
       t,
       ok([], next('a')),
@@ -521,7 +521,7 @@ suite('the feed and streams', { concurrency: true }, () => {
     );
   });
 
-  test('the feed reports the restores if one has lost its place, but none for archived orders', async (t) => {
+  test('the feed reports the restores if one has lost its cursor, but none for archived orders', async (t) => {
     const restores = [
       { first_order: 3, time_ms: 1 },
       { first_order: 9, time_ms: 2 },
@@ -568,7 +568,7 @@ suite('the feed and streams', { concurrency: true }, () => {
     await ended;
   });
 
-  test('a stream can have any line ends, and arrive in any pieces', async (t) => {
+  test('a stream can have any line ends, and arrive in any chunks', async (t) => {
     const lines = [
       '\ufeffid: 1',
       'event: order',

@@ -107,7 +107,7 @@ test('the address that the buyer gives after a replacement gets the code, but no
   }
 });
 
-test('mails and old links wait while a restore has lost the place in the feed', async (t) => {
+test('mails and old links wait while a restore has lost the cursor in the feed', async (t) => {
   const { world, ada, ...shop } = await start(t);
   const restore = world.store.backup();
   world.store.admit(0, 1);

@@ -34,7 +34,7 @@ export class FakeStore {
   refusal?: StoreError;
   private clock = 0;
 
-  /** Returns the function that restores this moment. */
+  /** Returns the function that restores the present state. */
   backup(): () => void {
     const saved = structuredClone(this.state);
     return () => {
@@ -140,7 +140,7 @@ export class FakeStore {
   /** Returns the number of the new order. */
   exchange(order: number, unit: number, name: string, label?: string): number {
     const { customer, paid_by = label } = this.checkout(this.order(order).checkout);
-    this.state.free++; // The buyer keeps the place.
+    this.state.free++; // The buyer keeps the seat.
     const checkout = this.createCheckout({ customer, lines: [{ name, quantity: 1 }] });
     this.state.free--;
     Object.assign(checkout, { exchange_of: order, paid_by });

@@ -32,7 +32,7 @@ export class World {
   beforeStep: (name: string) => void = () => {};
   /** Above the stock, so that the store is the one that refuses. */
   mostPlaces = 100;
-  /** Takes the place of the Stripe in memory, from the next `newShop`. */
+  /** Replaces the Stripe in memory, from the next `newShop`. */
   stripe?: Stripe;
   shop;
   private readonly sessions = new Map<string, object>();

@@ -106,7 +106,7 @@ for (const [currency, price, shown, atStripe] of [
   });
 }
 
-test('a late payment in yen goes back whole, also if the currency has changed', async (t) => {
+test('a late payment in yen is refunded whole, also if the currency has changed', async (t) => {
   const shop = await start(t, 'JPY', '2000.00');
   const atStripe = await shop.beginToPay(2);
   shop.store.release(shop.session().client_reference_id ?? '');
@@ -220,7 +220,7 @@ test('the failed refund of a late payment shows on the page of its basket', asyn
   assert.doesNotMatch(await shop.page(), /in the way that you paid/);
 });
 
-test('a whole refund in the dashboard cancels the tickets, and frees the unused places', async (t) => {
+test('a whole refund in the dashboard cancels the tickets, and frees the unused seats', async (t) => {
   const shop = await start(t, 'EUR');
   await shop.buy(3);
   shop.store.refund(0, { units: [1] });

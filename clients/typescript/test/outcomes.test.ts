@@ -76,7 +76,7 @@ test('an ended basket names a call-off or the end of the sale at once', async (t
   for (const text of await reasons()) assert.match(text, CALLED_OFF);
 });
 
-test('a payment for a released basket is not told that the places were gone', async (t) => {
+test('a payment for a released basket is not told that the seats were gone', async (t) => {
   const { world, page, end } = start(t);
   const ada = await world.begin({ Seat: 1 });
   end(ada, 'released');
@@ -134,7 +134,7 @@ test('a crash at any step loses no mail about a payment that came too late', asy
     await world.shop.payments.settle(ada.id);
     await world.work();
 
-    const mails = (await ada.mails('')).map((mail) => /places were gone[^]*€20\.00/.test(mail));
+    const mails = (await ada.mails('')).map((mail) => /seats were gone[^]*€20\.00/.test(mail));
     assert.deepEqual([mails, ada.has()], [[true], [0, 2000]], `step ${step}`);
   }
 });

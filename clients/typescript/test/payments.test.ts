@@ -46,7 +46,7 @@ test('a confirmed basket needs no answer from Stripe, and a repair if it is undo
   assert.equal(await payments.settle('b'), 'repairing');
 });
 
-test('a refunded basket gets no tickets, even if a restore has brought back its places', async (t) => {
+test('a refunded basket gets no tickets, even if a restore has brought back its seats', async (t) => {
   const paid = reply(200, { status: 'complete', payment_status: 'paid', amount_total: 2000 });
   const confirmed = ok({ state: 'confirmed', lines: [] });
   const refused = error(409, { reason: 'expired', cause: 'out_of_stock' });

@@ -1,4 +1,4 @@
-// The shop after restores of the store. Each ticket costs 20.00, and the hall has 10 places.
+// The shop after restores of the store. Each ticket costs 20.00, and the hall has 10 seats.
 // RESTORE_RUNS repeats the random test, and RESTORE_SEED sets its first seed.
 
 import assert from 'node:assert/strict';
@@ -44,7 +44,7 @@ function skip(t: TestContext, minutes: number) {
 }
 
 for (const hasRead of [true, false]) {
-  test(`lost and closed baskets are bought again, ${hasRead ? 'after' : 'without'} a lost place in the feed`, async () => {
+  test(`lost and closed baskets are bought again, ${hasRead ? 'after' : 'without'} a lost cursor in the feed`, async () => {
     const { world, store } = await start();
     const [kept, closed] = [await world.buy({ Seat: 1 }), await world.begin({ Seat: 1 })];
     const [late, never] = [await world.begin({ Seat: 1 }), await world.begin({ Seat: 1 })];
@@ -192,7 +192,7 @@ for (const refusal of [undefined, refused('not_open'), refused('others_waiting')
   }
 }
 
-test('a buyer of returned places is not refunded while their cancellation fails', async (t) => {
+test('a buyer of returned seats is not refunded while their cancellation fails', async (t) => {
   const { world, store, restore } = await start();
   await world.buy({ Seat: 10 });
   store.refund(0, {});
@@ -227,7 +227,7 @@ const UNCLEAR: Record<string, { isKept?: true; before?: Act; after?: Act }> = {
   'Stripe has refunded 5.00': {
     before: ({ paidBack }, { id }) => paidBack.push({ payment_intent: id, amount: 500 }),
   },
-  'in its place': { isKept: true, before: returnOne, after: ({ store }) => store.refund(0, {}) },
+  'with its number': { isKept: true, before: returnOne, after: ({ store }) => store.refund(0, {}) },
   already_admitted: { isKept: true, before: returnOne, after: admit },
   'no copy': { after: forget },
   'for which tickets': { isKept: true, before: returnOne, after: forget },

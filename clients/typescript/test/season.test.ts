@@ -170,7 +170,7 @@ test('an exchange of release 1.2.0 shows as one, once it is finished', async (t)
 test('after a chain of exchanges, a ticket is refunded from the first payment', async (t) => {
   const { world, store, records, ada, page } = await start(t);
   store.refund(0, { units: [1] });
-  // This refund will have the product, the number and the terms of the one above.
+  // This refund will have the product, the number and the details of the one above.
   const last = store.exchange(store.exchange(0, 2, 'Box'), 1, 'Seat');
   await page(`/baskets/ID/return?ticket=${last}-1`, '');
   await world.work();

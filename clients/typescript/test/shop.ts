@@ -313,7 +313,7 @@ export function shopTests(example: ExampleStore): void {
         assert.match((await visit(basket)).text, /<svg/);
       });
 
-      test('refuses a total that Stripe would refuse, and keeps no places for it', async () => {
+      test('refuses a total that Stripe would refuse, and keeps no seats for it', async () => {
         for (const [name, quantity] of Object.entries({ Sticker: 1, Throne: 2 })) {
           const customer = randomUUID();
           const { status, text } = await browser(customer)(
@@ -329,7 +329,7 @@ export function shopTests(example: ExampleStore): void {
       test('counts the unpaid baskets of a visitor together', async () => {
         const { visit } = await reserve(Object.fromEntries(PINS.map((pin) => [pin, 1])));
         const { status, text } = await visit('/baskets', formOf({ Stall: 1 }));
-        assert.deepEqual([status, text.includes('at most 101 places')], [409, true]);
+        assert.deepEqual([status, text.includes('at most 101 seats')], [409, true]);
       });
 
       test('gives free tickets without Stripe', async () => {
@@ -349,7 +349,7 @@ export function shopTests(example: ExampleStore): void {
         assert.match(readable(mail), /your other 91:/);
       });
 
-      test('frees the places after a failed transfer, and tells the buyer', async () => {
+      test('frees the seats after a failed transfer, and tells the buyer', async () => {
         const { visit, basket, id } = await pay({ Stall: 1 }, 'failing bank');
         await until(
           'it is released',

@@ -36,7 +36,7 @@ test('A purchase whose answer was lost stays below a later one', async () => {
   assert.deepEqual(ids(), ['later', 'repeated']);
 });
 
-test('The oldest of 51 receipts is dropped, even if the numbers of the orders have gone back', async () => {
+test('The oldest of 51 receipts is dropped, even if the newer orders have lower numbers', async () => {
   for (let number = 100; number < 150; number++) {
     await buy(receipt(`before ${number}`, NOON + number, number));
   }

@@ -20,7 +20,7 @@ test('An admission says how many people get in', () => {
   assert.equal(said(done({places: 4}, true)), 'yes: Admitted: 4 people');
 });
 
-test('A copy is told when and where the ticket got in at this place', () => {
+test('A copy is told when and where the ticket got in at this door', () => {
   const copy = refused('already_admitted');
   assert.equal(said(copy), 'no: Already in: Admitted 19:02 at door-north');
   assert.deepEqual([-2, 8.5, 61, 5 * 3600].map((seconds) => answer(copy, {}, seconds).detail), [
@@ -32,11 +32,11 @@ test('A copy is told when and where the ticket got in at this place', () => {
 test('Each refusal has its own word, also one of a later release', () => {
   assert.deepEqual([...['wrong_place', 'cancelled', 'replaced', 'other'].map((reason) => refused(reason)),
     {status: 404, error: {message: 'no ticket has this code'}}, {status: 410, error: {}}].map((reply) => said(reply)), [
-    'no: Wrong place: Not valid at this door', 'no: Cancelled: This ticket was given back, exchanged or called off', 'no: Replaced: This ticket has a newer code',
+    'no: Wrong door: Not valid at this door', 'no: Cancelled: This ticket was given back, exchanged or called off', 'no: Replaced: This ticket has a newer code',
     'no: Refused: It is so.', 'no: Unknown code: No ticket has this code', 'no: Too old: The order of this ticket is archived']);
 });
 
-test('An undo is offered only for an admission at this place', () => {
+test('An undo is offered only for an admission at this door', () => {
   assert.deepEqual([refused('already_admitted'), refused('cancelled'), refused('cancelled', {admissions: []}), refused('replaced')]
     .map((reply) => answer(reply).actions.includes('askToUndo')), [true, true, false, false]);
 });

@@ -11,13 +11,15 @@ const after = (item, settings, units = 0) => changed(item, {settings: {...settin
 
 test('Each setting under which nobody can buy is named', () => {
   for (const [reason, item, ...pools] of [
-    [/4 places of “Hall”, whose limit for each customer is 3 places/, product({Hall: 4}), pool('Hall', {limit: 3})],
-    [/4 places of “Hall”, which has 3 places in all/, product({Hall: 4}), pool('Hall', {quantity: 1, reserved: 1, sold: 1})],
+    [/4 units of “Hall”, whose limit for each customer is 3 units/, product({Hall: 4}), pool('Hall', {limit: 3})],
+    [/4 units of “Hall”, which has 3 units in all/, product({Hall: 4}), pool('Hall', {quantity: 1, reserved: 1, sold: 1})],
     [/“Ticket” opens on 1 Apr 2099, 11:00, but “Hall” closes on 1 Mar/, product({Hall: 1}, {opens_at: APRIL}), pool('Hall', {closes_at: MARCH})],
     [/“Hall” opens on .*, but “Ticket” closes/, product({Hall: 1}, {closes_at: MARCH}), pool('Hall', {opens_at: MARCH})],
     [/“Sun” opens on .*, but “Sat” closes/, product({Sat: 1, Sun: 1}), pool('Sat', {closes_at: MARCH}), pool('Sun', {opens_at: APRIL})],
     [/buy “Ticket”: it has no units/, product({}, {own_quantity: 0})],
-    [/buy from “Hall”: it has no places/, pool('Hall', {quantity: 0})],
+    [/buy from “Hall”: it has no units/, pool('Hall', {quantity: 0})],
+    [/4 seats of .*, which has 3 seats in all/, product({Hall: 4}), pool('Hall', {quantity: 3, starts_at: MARCH})],
+    [/buy from .*: it has no seats/, pool('Balcony', {quantity: 0, part_of: 'Hall'})],
   ]) {
     const found = obstacles(item, byName(...pools));
     assert.equal(found.length, 1, String(reason));
@@ -47,7 +49,7 @@ test('A change of a pool warns of the products that it blocks, and not of older 
   const said = (settings, units, products = users) => warnings(hall, after(hall, settings, units), byName(hall), products);
   assert.deepEqual(said({limit: 4}), []);
   assert.match(said({limit: 3}).join('|'), /^[^|]*“Ticket”[^|]*limit[^|]*$/);
-  assert.match(said({}, -97).join('|'), /^[^|]*3 places in all\.$/);
+  assert.match(said({}, -97).join('|'), /^[^|]*3 units in all\.$/);
   const many = Array.from({length: 1000}, (_, i) => product({Hall: 2}, {name: `Row ${i}`}));
   assert.deepEqual(said({limit: 1}, 0, many).slice(5), ['There are 995 more such warnings.']);
 });
@@ -61,7 +63,7 @@ test('What a change does at once is named', () => {
     [/^$/, pool('Lost', {state: 'closed'}), {limit: 2}],
     [/^The sale opens now\.$/, product({Late: 1}, {state: 'upcoming'}), {uses: []}],
     [/^The sale stops now, and opens again on 1 Apr 2099, 11:00\.$/, product({}), uses('Late')],
-    [/closes now, because “Old” is closed.*loses its place in the queue of “Tent”/, product({Tent: 1}), uses('Old')],
+    [/closes now, because “Old” is closed.*loses its position in the queue of “Tent”/, product({Tent: 1}), uses('Old')],
     [/closes now, because 1 Jan 2009, 10:00 has passed.*queue ends, with 7 checkouts/, tent, {closes_at: PAST}],
     [/^The queue ends/, tent, {queue: false}],
     [/opens now\. This ends the call-off/, pool('Off', {state: 'closed', closes_at: PAST, called_off: 'done'}), {closes_at: APRIL}],

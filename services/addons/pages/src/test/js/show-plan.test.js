@@ -72,7 +72,7 @@ test('One evening with one kind is one pool and one product, and empty rows do n
   ]);
 });
 
-test('Only guests get the places that are held back, only evenings have doors, and an untouched form changes nothing', () => {
+test('Only guests get the seats that are held back, only evenings have doors, and an untouched form changes nothing', () => {
   const store = made(WHOLE);
   assert.deepEqual(store.products().map(({name, title}) => `${title} ${store.free(name)}`), ['Guest 20', 'Adult 180', 'Family 45', 'Adult 200', 'Family 50', 'Pass 25']);
   assert.deepEqual(store.products().filter(({listed}) => listed === false).map(({title}) => title), ['Guest']);
@@ -80,7 +80,7 @@ test('Only guests get the places that are held back, only evenings have doors, a
   assert.deepEqual(store.plan({}).parts.flat(), []);
 });
 
-test('Places that are added to a sold-out show go on sale, also while buyers hold some, and with a small pool for the queue', () => {
+test('Seats that are added to a sold-out show go on sale, also while buyers hold some, and with a small pool for the queue', () => {
   const store = made(WHOLE).sell(`${FIRST}: Adult`, 177).sell(`${FIRST}: Adult`, 3, 'held');
   store.get('Hamlet, queue').quantity = 0;
   assert.doesNotMatch(said(store.plan({'places-0': '250'})), /only as far/);
@@ -157,14 +157,14 @@ test('A show from a file keeps its pass and its rules when it gets a title, and 
   }
 });
 
-test('A new kind leaves the guests their places, also beside a press ticket or a guest ticket with a price', () => {
+test('A new kind leaves the guests their seats, also beside a press ticket or a guest ticket with a price', () => {
   for (const name of ['Press', `${FIRST}: Guest`]) {
     const store = made(WHOLE).set(name, product({[FIRST]: 1}, {name}));
     assert.equal(store.save({'kind-3': 'Child', 'price-3': '5'}).free(`${FIRST}: Child`), 180);
   }
 });
 
-test('Places and passes that two people add at once count once', async () => {
+test('Seats and passes that two people add at once count once', async () => {
   for (const typed of [{'places-0': '250'}, {'guests-0': '30'}, {passes: '40'}]) {
     const store = made(WHOLE);
     const {parts, sizes} = store.plan(typed);
@@ -174,7 +174,7 @@ test('Places and passes that two people add at once count once', async () => {
   }
 });
 
-test('Sales during a save stay sold, and stop it only if they took the places that it removes', async () => {
+test('Sales during a save stay sold, and stop it only if they took the seats that it removes', async () => {
   const store = made(WHOLE);
   const [larger, smaller] = ['250', '25'].map((places) => store.plan({'places-0': places}));
   const again = ({parts, sizes}) => recounted(parts.flat(), sizes, async (_, name) => store.get(name));
@@ -224,12 +224,12 @@ test('A kind that an evening lacks says so', () => {
   assert.deepEqual([store.form()['kind-0-lacking'], store.form()['kind-1-lacking']], [undefined, 'Mon 2 Mar 2037, 20:00']);
 });
 
-test('If the guests have other tickets than places, the form names both, and a number sets both', () => {
+test('If the guests have other tickets than seats, the form names both, and a number sets both', () => {
   for (const [spoil, text] of [
-    [(store) => store.delete(`${FIRST}: Guest`), '20 places held back, but 0 tickets'],
-    [(store) => store.apply([[{action: 'adjust', name: FIRST, quantity: -15}]]), '5 places held back, but 20 tickets'],
+    [(store) => store.delete(`${FIRST}: Guest`), '20 seats held back, but 0 tickets'],
+    [(store) => store.apply([[{action: 'adjust', name: FIRST, quantity: -15}]]), '5 seats held back, but 20 tickets'],
     [(store) => store.delete(`${FIRST}, public`) && store.products().forEach((one) => Object.assign(one, {uses: one.uses.filter(({name}) => store.has(name))})),
-      '0 places held back, but 20 tickets'],
+      '0 seats held back, but 20 tickets'],
   ]) {
     const store = made(WHOLE);
     spoil(store);
@@ -256,8 +256,8 @@ test('Rules that only a part of the show has are named, and so is a ticket that 
 
 test('A change of one pool says what it takes from the guests', () => {
   const {evenings: both} = made(WHOLE).show();
-  assert.match(fewerForGuests(FIRST, -15, both).join(), /holds 5 places back for guests in place of 20/);
-  assert.match(fewerForGuests(`${FIRST}, public`, 30, both).join(), /holds 0 places back/);
+  assert.match(fewerForGuests(FIRST, -15, both).join(), /holds 5 seats back for guests in place of 20/);
+  assert.match(fewerForGuests(`${FIRST}, public`, 30, both).join(), /holds 0 seats back/);
   assert.deepEqual([fewerForGuests(FIRST, 15, both), fewerForGuests(SECOND, -15, both)], [[], []]);
 });
 

@@ -41,7 +41,7 @@ test('A refund goes to the card first, and its request has the parts of its inst
     [['card', undefined, 'Return 8.50 by card.'], ['cash', '8.50', 'Return 8.50 by card and 30.00 in cash.']]);
 });
 
-test('What has gone back, or into another exchange, is not proposed again', async () => {
+test('Money that was paid back, or went into another exchange, is not proposed again', async () => {
   store([]);
   assert.deepEqual(await left(2), {card: 1700n, cash: 6000n});
   store([at(1, {amount: '20.00', paid_by: BOTH}), at(2, {amount: '5.00', paid_by: 'cash'})]);

@@ -1,5 +1,5 @@
 // Keeps a page that changes by itself safe to use: a button acts only if a person meant it, the
-// keyboard keeps its place, and a screen reader hears what happened.
+// keyboard keeps its focus, and a screen reader hears what happened.
 
 import {Component, h} from './elements.js';
 import {renderPage} from './translation.js';
@@ -11,7 +11,7 @@ const WARNING_MS = 3000;
 const TOKEN = /toystore_[\w-]{43}/;
 
 /**
- * The places that buttons have left lately, in the coordinates of the document.
+ * The positions that buttons have left lately, in the coordinates of the document.
  *
  * @type {{name: string | null, place: DOMRect, ms: number}[]}
  */
@@ -102,7 +102,7 @@ export function announce(text, visible = false) {
 
 /**
  * @param {MouseEvent} click
- * @return {boolean} whether another button was at the place of the click a moment before. What moves behind a dialog misleads nobody
+ * @return {boolean} whether another button was at the position of the click a moment before. What moves behind a dialog misleads nobody
  */
 const missedItsButton = ({detail, currentTarget, pageX, pageY, timeStamp}) =>
   detail > 0 && !(/** @type {Element} */ (currentTarget).closest('dialog')) && vacated.some(({name, place, ms}) => timeStamp - ms < REACTION_MS && name !== nameOf(/** @type {Element} */ (currentTarget))

@@ -15,6 +15,6 @@ const SHOWN_MS = 30 * 86_400_000;
  */
 export function lostWork(periods, seenMs, nowMs) {
   const news = periods.filter(({until_ms}) => until_ms > Math.max(seenMs, nowMs - SHOWN_MS));
-  return news.length === 0 ? undefined : `The store was restored, or has gone back to an older copy. Sales, refunds and admissions ${
+  return news.length === 0 ? undefined : `The store was restored or rolled back to an older state. Sales, refunds and admissions ${
     news.map(({from_ms, until_ms}) => `from ${saleTime(from_ms)} to ${saleTime(until_ms)}`).join(', and ')} may be lost.`;
 }

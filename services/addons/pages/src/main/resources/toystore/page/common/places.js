@@ -21,7 +21,7 @@ export function catalogOf(products, allPools) {
 
 export const readCatalog = async () => catalogOf(...await Promise.all([readAll('/products', {view: 'full'}), readAll('/pools')]));
 
-/** @type {(name: string, catalog: Catalog) => Place[]} the place with this name, the evening of this share, or the places of this product */
+/** @type {(name: string, catalog: Catalog) => Place[]} the door with this name, that of this share's evening, or the doors of this product */
 export function placesFor(name, {products, pools, places}) {
   const uses = products.get(name)?.uses ?? [];
   const own = pools.get(name)?.door === false ? pools.get(name)?.part_of : name;
@@ -38,7 +38,7 @@ export function sectionOf(place, nowMs) {
   return place.called_off ? 'calledOff' : isEvening(place) ? periodOf(place, nowMs) : closedLongAgo ? 'past' : 'undated';
 }
 
-/** @type {(place: Place, nowMs: number) => number} a place without any time is decades away */
+/** @type {(place: Place, nowMs: number) => number} a door without any time is decades away */
 export const awayMs = ({starts_at, closes_at}, nowMs) => Math.abs(new Date(starts_at ?? closes_at ?? 0).getTime() - nowMs);
 
 /** @type {(places: Place[], nowMs: number) => Place[]} by section, and in each the nearest first */

@@ -12,9 +12,9 @@ const REASONS = {
   not_open: 'the sale has not opened yet',
   closed: 'the sale has closed',
   others_waiting: 'other people are waiting for this, and they come first. You can join the queue',
-  already_waiting: 'you already have a place in this queue, and nobody can have two',
+  already_waiting: 'you already have a position in this queue, and nobody can have two',
   queue_full: 'the queue is full. Please try again later',
-  waiting: 'it is not your turn yet. You keep your place in the queue',
+  waiting: 'it is not your turn yet. You keep your position in the queue',
 };
 
 /** @type {Record<string, string | undefined>} */

@@ -17,6 +17,9 @@ const NEAR_MS = 6 * HOUR_MS;
 /** @param {Described} pool */
 export const isEvening = (pool) => Boolean(pool.starts_at);
 
+/** @param {Described} pool gives the word for one of its units, which is a seat in an evening or its share */
+export const unitOf = (pool) => (isEvening(pool) || pool.part_of ? 'seat' : 'unit');
+
 /** @param {Described} evening */
 export const startOf = (evening) => Date.parse(evening.starts_at ?? '');
 

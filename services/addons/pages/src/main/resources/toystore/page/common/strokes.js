@@ -17,7 +17,7 @@ const CODE = /^[0-9A-HJKMNP-TV-Z]{13}[1-4][0-9A-HJKMNP-TV-Z]{2,12}$/i;
 const AIM_PREFIX = /^\][a-z]\w/i;
 
 /**
- * @typedef {object} Stroke a key, or a piece of text
+ * @typedef {object} Stroke a key, or a part of a text
  * @property {number} ms
  * @property {string} [typed] the key's character in the computer's layout
  * @property {string} [us] its character in the US layout

@@ -99,7 +99,7 @@ export function decided({code, undo, setAside}, {status, data, error, replayed},
     case 'already_admitted':
       return answer('no', 'Already in', when, undefined, 'askToUndo');
     case 'wrong_place':
-      return answer('no', 'Wrong place', 'Not valid at this door');
+      return answer('no', 'Wrong door', 'Not valid at this door');
     case 'cancelled':
       return cancelled();
     case 'replaced':

@@ -1,4 +1,4 @@
-// The first screen: reads the catalog, checks the place in the link, or lets staff choose one.
+// The first screen: reads the catalog, checks the door in the link, or lets staff choose one.
 
 import {addressOf} from '../common/address.js';
 import {Button, draw} from '../common/controls.js';
@@ -31,7 +31,7 @@ function option(place, pools) {
 }
 
 /**
- * Choosing a place follows its link, so that the address always names it.
+ * Choosing a door follows its link, so that the address always names it.
  *
  * @param {string} at the name in the link, or an empty text
  * @param {(catalog?: import('../common/places.js').Catalog) => void} accept opens the door for that name
@@ -68,7 +68,7 @@ function list(at, catalog, anyway, typed = '') {
   const found = byUrgency(places.filter((place) => !typed || matches(`${labelOf(place, catalog.pools)} ${place.name}`)), nowMs);
   show('Where do you admit?',
     at && h('p', {class: 'caution', role: 'alert'}, `The link names “${at}”, but ${
-      instead.length > 0 || catalog.pools.has(at) ? 'that has no door' : 'there is no such place, or it is retired'}. Please choose below.`),
+      instead.length > 0 || catalog.pools.has(at) ? 'that has no door' : 'there is no such door, or it is retired'}. Please choose below.`),
     places.length === 0 && h('p', {}, 'The store has no door yet.'),
     places.length > MAX_SHOWN && h('input', {
       type: 'search', 'aria-label': 'Find a show or date', placeholder: 'Find a show or date',

@@ -1,4 +1,4 @@
-// The door: finds its place, and connects the camera, the scanner and the store to the gate.
+// The door's page: finds its pool or product, and connects the camera, the scanner and the store to the gate.
 
 import {addressOf} from '../common/address.js';
 import {draw} from '../common/controls.js';
@@ -140,7 +140,7 @@ function open({place, sinceMs}, catalog) {
 
 const linked = new URLSearchParams(location.search).get('at')?.trim().normalize();
 const last = /** @type {Chosen | null} */ (load('door'));
-// Tomorrow, the same place would use up the wrong evening of a pass.
+// Tomorrow, the same door would use up the wrong evening of a pass.
 const isRecent = last && Math.abs(Date.now() - last.sinceMs) < EVENING_MS;
 if (isRecent && linked === undefined) {
   location.replace(addressOf(doorPath(last.place.name)));

@@ -73,7 +73,7 @@ export function addition(kind, values, retired) {
   return {
     settings, units: values.unlimited ? UNLIMITED : Number(quantity), changes: [add],
     notes: [...closing, ...retired ? [
-      `A retired ${kind} has the name “${name}”. It returns with the settings and the free ${kind === 'pool' ? 'places' : 'units'} of this form.`,
+      `A retired ${kind} has the name “${name}”. It returns with the settings and the free units of this form.`,
       'Its earlier sales come on top. They count as sold, in the door list, and towards each customer’s limit. For a new show, choose a new name.',
     ] : []],
   };

@@ -41,16 +41,16 @@ function plot({each}, {bars, gap}) {
   const revenue = bars.reduce((sum, bar) => sum + bar.revenue, 0n);
   return h('figure', {class: 'chart'},
     h('figcaption', {},
-      sold ? `${quantity(sold)} sold for ${money(revenue)}, before refunds. Best ${each}: ${best.label}, with ${quantity(best.sold)}.` : 'No sales in this time.',
+      sold ? `${quantity(sold)} ordered for ${money(revenue)}, before refunds. Best ${each}: ${best.label}, with ${quantity(best.sold)}.` : 'No sales in this time.',
       gap && h('strong', {}, ` ${gap}`)),
     h('div', {class: 'plot', 'aria-hidden': 'true'},
       h('div', {class: 'scale'}, [top, top / 2, 0].map((units) => h('span', {}, quantity(units)))),
-      h('div', {class: 'bars'}, bars.map((bar) => h('div', {title: `${bar.label}: ${quantity(bar.sold)} sold, ${money(bar.revenue)}`},
+      h('div', {class: 'bars'}, bars.map((bar) => h('div', {title: `${bar.label}: ${quantity(bar.sold)} ordered, ${money(bar.revenue)}`},
         bar.sold > 0 && h('div', {style: {height: `${100 * bar.sold / top}%`}})))),
       h('div', {class: 'times'}, [0, bars.length >> 1, bars.length - 1].map((i) => h('span', {}, bars[i].label)))),
     sold > 0 && h('details', {}, h('summary', {}, 'Show as a table'), table(`Sales in each ${each}`, [
       {title: 'Time', cell: (bar) => bar.label},
-      {title: 'Sold', number: true, cell: (bar) => quantity(bar.sold)},
+      {title: 'Ordered', number: true, cell: (bar) => quantity(bar.sold)},
       {title: 'Revenue', number: true, cell: (bar) => money(bar.revenue)},
     ], bars.filter((bar) => bar.sold > 0))));
 }
@@ -60,7 +60,7 @@ export function SalesChart() {
   const shown = fitting.data;
   return h('section', {class: 'card', 'aria-labelledby': 'sales'},
     h('div', {class: 'panel-head'},
-      h('h2', {id: 'sales'}, shown ? `Sold each ${shown.each}` : 'Sold'),
+      h('h2', {id: 'sales'}, shown ? `Ordered each ${shown.each}` : 'Ordered'),
       h('div', {class: 'switch', role: 'group', 'aria-label': 'Time shown'}, PERIODS.map((period) => h('button', {
         type: 'button', 'aria-pressed': period === shown,
         onClick: () => {

@@ -42,11 +42,11 @@ function poolFields(first) {
   /** @type {import('../common/api.js').Pool[]} */
   const pools = liveAt('/pools', {limit: SUGGESTED_POOLS}, ONCE).data ?? [];
   const byName = new Map(pools.map((pool) => [pool.name, pool]));
-  return group('Pools', 'Each unit can also take places from pools. Leave the name empty for none. Earlier sales stay as they are.',
+  return group('Pools', 'Each unit of this product can also take units from pools. Leave the name empty for none. Earlier sales stay as they are.',
     h('datalist', {id: 'pools'}, pools.map((pool) => h('option', {value: pool.name, label: labelOf(pool, byName)}))),
     Array.from({length: rows.count}, (_, i) => [
       h(Field, {label: `Pool ${i + 1}`, name: `pool-${i}`, list: 'pools', defaultValue: first[`pool-${i}`]}),
-      h(Field, {label: `Places taken from pool ${i + 1}`, name: `takes-${i}`, ...wholeNumber(1, MAX_EACH), required: true, defaultValue: first[`takes-${i}`] ?? '1'}),
+      h(Field, {label: `Units taken from pool ${i + 1}`, name: `takes-${i}`, ...wholeNumber(1, MAX_EACH), required: true, defaultValue: first[`takes-${i}`] ?? '1'}),
     ]),
     rows.count < MAX_POOLS && h('button', {type: 'button', class: 'quiet', onClick: () => showAndFocus(`#pool-${rows.count++}`)}, 'One more pool'));
 }
@@ -113,7 +113,7 @@ function form(props, item) {
         }),
         h(Field, {...REASON, defaultValue: first.reason}),
       ] : [
-        h(Field, {label: isProduct ? 'Units for sale' : 'Places', name: 'quantity', ...wholeNumber(0, MAX_UNITS), required: !typed.unlimited, defaultValue: first.quantity}),
+        h(Field, {label: isProduct ? 'Units for sale' : 'Units', name: 'quantity', ...wholeNumber(0, MAX_UNITS), required: !typed.unlimited, defaultValue: first.quantity}),
         h(Choice, {label: 'Unlimited', hint: UNLIMITED_MEANS[kind], name: 'unlimited', defaultChecked: Boolean(first.unlimited)}),
       ],
       h(Field, {label: 'Limit for each customer', name: 'limit', ...wholeNumber(1, MAX_UNITS), defaultValue: first.limit, hint: 'Leave it empty for no limit.'}),
@@ -122,7 +122,7 @@ function form(props, item) {
       h(TimeField, {label: 'Opens', name: 'opens_at', first, typed}),
       h(TimeField, {label: 'Closes', name: 'closes_at', first, typed, hint: isProduct ? undefined : 'The close also ends the queue.'})),
     isProduct ? poolFields(first) : group('Queue', '',
-      h(Choice, {label: 'Buyers can wait in a queue', hint: 'Before the opening, and when no place is free. Switching it off sends away all who wait.', name: 'queue', defaultChecked: Boolean(first.queue)}),
+      h(Choice, {label: 'Buyers can wait in a queue', hint: 'Before the opening, and when no unit is free. Switching it off sends away all who wait.', name: 'queue', defaultChecked: Boolean(first.queue)}),
       h(Field, {label: 'Most turns in a minute', name: 'pace', ...wholeNumber(1, MAX_PACE), defaultValue: first.pace, hint: 'Leave it empty for no limit.'})),
     h('div', {class: 'actions'},
       h(Submit, {onValues: save, disabled: busy}, item ? 'Save changes' : `Add the ${kind}`),

@@ -2,7 +2,7 @@
 
 import {availability, sizeOf} from '../common/availability.js';
 import {counted, saleTime} from '../common/format.js';
-import {quoted} from '../common/season.js';
+import {quoted, unitOf} from '../common/season.js';
 
 const MAX_WARNINGS = 5;
 
@@ -22,9 +22,9 @@ export function obstacles(item, pools) {
   const overSize = needs.filter(({pool, each}) => each > sizeOf(pool) && pool.restock !== 'auto');
   return [
     ...opensMs >= closesMs ? [`${quoted(opener, pools)} opens on ${saleTime(opensMs)}, but ${quoted(closer, pools)} closes on ${saleTime(closesMs)}`] : [],
-    ...overLimit.map(({pool, each}) => `it takes ${counted(each, 'place')} of ${quoted(pool, pools)}, whose limit for each customer is ${counted(pool.limit, 'place')}`),
-    ...overSize.map(({pool, each}) => (pool.name === item.name ? `it has no ${item.uses ? 'units' : 'places'}`
-      : `it takes ${counted(each, 'place')} of ${quoted(pool, pools)}, which has ${counted(sizeOf(pool), 'place')} in all`)),
+    ...overLimit.map(({pool, each}) => `it takes ${counted(each, unitOf(pool))} of ${quoted(pool, pools)}, whose limit for each customer is ${counted(pool.limit, unitOf(pool))}`),
+    ...overSize.map(({pool, each}) => (pool.name === item.name ? `it has no ${unitOf(pool)}s`
+      : `it takes ${counted(each, unitOf(pool))} of ${quoted(pool, pools)}, which has ${counted(sizeOf(pool), unitOf(pool))} in all`)),
   ].map((reason) => `Nobody can buy ${item.uses ? '' : 'from '}${quoted(item, pools)}: ${reason}.`);
 }
 
@@ -86,7 +86,7 @@ export function lastingEffects(before, after, pools) {
     ...before.called_off && state !== 'closed' ? ['This ends the call-off. Its cancelled tickets stay cancelled, and a second call-off gives its orders nothing more.'] : [],
     ...closes ? [`The sale closes now, because ${cause}.`] : [],
     ...state === 'upcoming' && before.state === 'open' && is.opensMs > -Infinity ? [`The sale stops now, and opens again on ${saleTime(is.opensMs)}.`] : [],
-    ...leaves ? [before.uses ? `Each checkout with this product loses its place in the queue of ${quoted(queue, pools)}.`
-      : `The queue ends, with ${counted(queue.waiting, 'checkout')} in it. Nobody gets a place in it back.`] : [],
+    ...leaves ? [before.uses ? `Each checkout with this product loses its position in the queue of ${quoted(queue, pools)}.`
+      : `The queue ends, with ${counted(queue.waiting, 'checkout')} in it. All positions in it are lost for good.`] : [],
   ];
 }

@@ -47,7 +47,7 @@ function Terms({account, units, value, paid, contents: {lines, total}, user}) {
     sumLine(`New ${newNoun}s`, total), sumLine('Value of the old ones', value),
     lines.length > 0 && [difference < 0n ? sumLine('To return', -difference) : sumLine('To collect', difference), difference !== 0n && [paymentNote(account), payments]],
     paid < value && h('p', {class: 'note'}, `${money(value - paid)} of that value was free. It counts towards new ${newNoun}s, but is never returned.`),
-    order.paid_by === 'free' && paid === 0n && h('p', {class: 'note'}, `The old ${noun}s were free. To swap them for free ones, refund them, and then choose Free under Sell.`),
+    order.paid_by === 'free' && paid === 0n && h('p', {class: 'note'}, `The old ${noun}s were free. To exchange them for free ones, refund them, and then choose Free under Sell.`),
     usedChoice(noun),
     h('div', {class: 'actions'}, h(Submit, {onValues: review, disabled: lines.length === 0 || isWriting()}, 'Review the exchange')),
   ];

@@ -4,7 +4,7 @@ import {availability, sizeOf} from '../common/availability.js';
 import {h} from '../common/elements.js';
 import {counted, isUnlimited, quantity, saleTime} from '../common/format.js';
 import {storeNow} from '../common/requests.js';
-import {eveningsOf, isEvening, labelOf, periodOf, wordsOf} from '../common/season.js';
+import {eveningsOf, isEvening, labelOf, periodOf, unitOf, wordsOf} from '../common/season.js';
 import {ZONE} from '../common/zone.js';
 import {dayName} from './dates.js';
 import {doorLinks} from './doors.js';
@@ -51,7 +51,7 @@ function productDetails(product, pools, mayChange) {
   const named = (word, pool) => mayChange && pool !== name && [word, nameLink('pool', pool, labelOf(pools.get(pool) ?? {name: pool}, pools))];
   const limits = [
     ...limit ? [quantity(limit)] : [],
-    ...[...pools.values()].filter((pool) => pool.limit).map((pool) => [counted(pool.limit, 'place'), named(' of ', pool.name)]),
+    ...[...pools.values()].filter((pool) => pool.limit).map((pool) => [counted(pool.limit, evenings.length > 0 ? 'seat' : unitOf(pool)), named(' of ', pool.name)]),
   ];
   return [figures(product, now, ['Net revenue', net.of(name), net.from && `since ${dayName(net.from)}`]), rules(product, pools, mayChange, [
     ['Status', stateOf(product, now)],
@@ -73,14 +73,14 @@ function poolDetails(lists, {pools: {rows: [pool]}, products: {rows}, used}, may
   const now = availability({...pool, uses}, used);
   const limit = pool.limit || uses?.map(({name}) => used.get(name)?.limit).find(Boolean);
   return [
-    figures(pool, now, ['All places', quantity(sizeOf(pool))], guestNote(pool, rows)),
+    figures(pool, now, [`All ${unitOf(pool)}s`, quantity(sizeOf(pool))], guestNote(pool, rows)),
     rules(pool, used, mayChange, [
       ['Status', isEvening(pool) || pool.called_off ? eveningState(pool, rows) : stateOf(pool)],
       ['Pace', Boolean(now.queue?.pace) && `At most ${counted(now.queue?.pace, 'turn')} in a minute`],
-      ['Limit', limit ? `${counted(limit, 'place')} for each customer` : 'None'], ['Opens', time(now.opensMs)], ['Closes', time(now.closesMs)],
+      ['Limit', limit ? `${counted(limit, unitOf(pool))} for each customer` : 'None'], ['Opens', time(now.opensMs)], ['Closes', time(now.closesMs)],
     ]),
     h('section', {class: 'card', 'aria-labelledby': 'users'}, h('h2', {id: 'users'}, isEvening(pool) ? 'Tickets' : 'Products'),
-      productTable(lists, 'Nothing sells these places yet.', isEvening(pool) ? titleOf : (row) => labelOf(row, used))),
+      productTable(lists, `Nothing sells these ${unitOf(pool)}s yet.`, isEvening(pool) ? titleOf : (row) => labelOf(row, used))),
   ];
 }
 

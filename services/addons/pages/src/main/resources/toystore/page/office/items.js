@@ -1,4 +1,4 @@
-// Reads products together with their pools, so that the figures on one screen are of one moment.
+// Reads products together with their pools, so that the figures on one screen are from the same time.
 
 import {Failure, ignoring, read, readPage} from '../common/api.js';
 

@@ -1,4 +1,4 @@
-// Orders and tickets have only names. This module reads the shows, dates and titles that a cashier sees in their place.
+// Orders and tickets have only names. This module reads the shows, dates and titles that a cashier sees instead.
 
 import {h} from '../common/elements.js';
 import {labelOf, ticketWords} from '../common/season.js';
@@ -30,10 +30,10 @@ export function productText(product) {
   return found ? labelOf(...found) : '';
 }
 
-/** @param {{name: string}[]} lines gives the label of each, and the names of all that it takes places from */
+/** @param {{name: string}[]} lines gives the label of each, and the names of the pools that it uses */
 export const ticketsIn = (lines) => lines.map(({name}) => ({label: productText(name) || name, names: [name, ...described(name)?.[1].keys() ?? []]}));
 
-/** @param {string[]} products gives the word for their units. Goods take no places */
+/** @param {string[]} products gives the word for their units. Goods use no pools */
 export const nounOf = (products) => (products.some((name) => described(name)?.[0].uses?.length === 0) ? 'item' : 'ticket');
 
 /** @param {string} word */

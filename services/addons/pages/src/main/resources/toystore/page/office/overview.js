@@ -29,7 +29,7 @@ function Takings() {
     return [
       tiles([
         ['Net revenue', money(total.net), now() - readMs > FRESH_MS ? `counted at ${timeOfDay(readMs)}` : 'after refunds'],
-        ['Today', day ? money(day.net) : '–', day && `${quantity(day.sold)} sold, ${quantity(day.cancelled)} refunded`],
+        ['Today', day ? money(day.net) : '–', day && `${quantity(day.sold)} ordered, ${quantity(day.cancelled)} refunded`],
         ['Sold', quantity(total.sold - total.cancelled), 'after refunds'],
         ['Refunded', money(total.refunded), `${quantity(total.cancelled)} taken back`],
       ]),
@@ -85,7 +85,7 @@ export function Stock({mayChange}) {
   }
   const lists = liveLists({search: searching().search});
   return [
-    h(Title, {title: 'All pools and products', note: 'A pool holds places that several products share. These are the names that programs use.'},
+    h(Title, {title: 'All pools and products', note: 'A pool holds units that several products share. These are the names that programs use.'},
       searchField('Find a product or pool', searching()), actionLink(linkTo('add-pool'), 'Add a pool')),
     h('div', {class: 'card'}, loaded(lists, () => [poolTable(lists, 'No pool was found.'), productTable(lists, 'No product was found.')])),
   ];

@@ -50,7 +50,7 @@ function rowTable(rows, query) {
     ...query.by === 'day' ? [{title: 'Day', cell: (/** @type {Row} */ row) => dayName(String(row.day))}] : [],
     query.by === 'show' ? {title: 'Show or goods', cell: ({name}) => h('a', {href: linkTo('report', {...query, by: 'product', show: name})}, userText(name))}
       : {title: 'Product', cell: (row) => nameLink('product', row.name, row.label)},
-    {title: 'Sold', number: true, cell: (row) => quantity(row.sold)},
+    {title: 'Ordered', number: true, cell: (row) => quantity(row.sold)},
     {title: 'Taken back', number: true, cell: (row) => quantity(row.cancelled)},
     {title: 'Revenue', number: true, cell: (row) => money(row.revenue)},
     {title: 'Refunded', number: true, cell: (row) => money(row.refunded)},
@@ -87,7 +87,7 @@ export function Report({query: {by = 'show', from, to, show: only}}) {
       h(Submit, {onValues: choose}, 'Show')),
     loaded(report, ({rows, total}) => [
       tiles([
-        ['Revenue', money(total.revenue), `${quantity(total.sold)} sold`],
+        ['Revenue', money(total.revenue), `${quantity(total.sold)} ordered`],
         ['Refunded', money(total.refunded), `${quantity(total.cancelled)} refunded`],
         ['Net revenue', money(total.net), `as of ${dateAndTime(report.readMs)}`],
       ]),

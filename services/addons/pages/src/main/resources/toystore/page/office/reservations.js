@@ -1,4 +1,4 @@
-// The unpaid baskets that hold places of an evening, a pool or a product. A seller can release an abandoned one.
+// The unpaid baskets that hold seats of an evening, or units of a pool or a product. A seller can release an abandoned one.
 
 import {readAll} from '../common/api.js';
 import {Button} from '../common/controls.js';

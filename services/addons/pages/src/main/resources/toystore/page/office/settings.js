@@ -117,7 +117,7 @@ function usesIn(values, first) {
     if (name) {
       uses.push({name, quantity: each});
     } else if (each !== 1 && i >= first.uses.length) {
-      throw new Mistake(`pool-${i}`, 'Please name the pool from which these places are taken.');
+      throw new Mistake(`pool-${i}`, 'Please name the pool from which these units are taken.');
     }
   }
   return uses;
@@ -132,7 +132,7 @@ function usesIn(values, first) {
 export function settingsIn(values, first) {
   const uses = usesIn(values, first);
   if (uses.length > 0 && values.refills) {
-    throw new Mistake('refills', 'A product that takes places from a pool cannot refill itself.');
+    throw new Mistake('refills', 'A product that takes units from a pool cannot refill itself.');
   }
   return {
     price: priceIn(values.price), limit: Number(values.limit ?? 0), pace: Number(values.pace ?? 0), queue: Boolean(values.queue),

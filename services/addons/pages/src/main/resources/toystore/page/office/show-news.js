@@ -5,7 +5,7 @@ import {rowsOf} from './show-plan.js';
 /** @typedef {import('./parts.js').Values} Values */
 
 const OF_SHOW = {title: 'title', limit: 'limit', queue: 'queue', opens_at: 'opening', 'pass-price': 'price of a pass', passes: 'number of passes'};
-const OF_EVENING = {starts: 'beginning', closes: 'close', places: 'places', guests: 'places for guests', note: 'note'};
+const OF_EVENING = {starts: 'beginning', closes: 'close', places: 'seats', guests: 'seats for guests', note: 'note'};
 
 /** @param {string} value */
 const quoted = (value) => (value ? `“${value.replace(/^([\d-]{10})T/, '$1 ')}”` : 'none');
@@ -32,7 +32,7 @@ export function newsOf(first, typed, present) {
   });
   const shares = Object.keys(first).filter((field) => field.startsWith('part-')).flatMap((field) => {
     const same = Object.keys(present).find((other) => other.startsWith('part-') && present[other] === first[field]);
-    return same ? compare(`places of ${quoted(first[field])}`, field.replace('part', 'share'), same.replace('part', 'share')) : [];
+    return same ? compare(`seats of ${quoted(first[field])}`, field.replace('part', 'share'), same.replace('part', 'share')) : [];
   });
   return [
     ...Object.entries(OF_SHOW).flatMap(([field, label]) => compare(label, field, field)),

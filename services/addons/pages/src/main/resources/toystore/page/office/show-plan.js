@@ -56,7 +56,7 @@ const oneOrAll = (field, value, variants) => (variants.length > 1 ? {[field]: ''
 function guestValues(evening, field) {
   const [places, tickets] = [Math.max(0, heldBack(evening)), ownSize(evening.guest)];
   return places === tickets ? {[field]: evening.guest ? String(tickets) : ''}
-    : {[field]: '', [`${field}-differs`]: `${counted(places, 'place')} held back, but ${counted(tickets, 'ticket')}`};
+    : {[field]: '', [`${field}-differs`]: `${counted(places, 'seat')} held back, but ${counted(tickets, 'ticket')}`};
 }
 
 /** @type {(evenings: Evening[]) => Values[]} */
@@ -189,7 +189,7 @@ export class ShowPlan {
     if (item && more) {
       const free = item.own_quantity ?? item.quantity;
       if (free + more < 0) {
-        throw new Mistake(field, `This takes away ${counted(-more, 'place')}, but only ${free} of those are free.`);
+        throw new Mistake(field, `This takes away ${counted(-more, 'seat')}, but only ${free} of those are free.`);
       }
       this.send('count', item.name, countOf(item, more));
       this.sizes.push({kind: item.uses ? 'product' : 'pool', name: item.name, size: ownSize(item), more});
@@ -203,7 +203,7 @@ export class ShowPlan {
       const uses = product.uses ?? [];
       const quantity = product === this.show.pass ? 1 : Math.max(...this.show.evenings.map(({hall}) => takes(product, hall)));
       const wanted = [...uses, {name: pool.name, quantity}];
-      // The store would ask for consent, although such a pool limits no places.
+      // The store would ask for consent, although such a pool limits no seats.
       this.set(product, {uses: wanted, ...isOldQueue(pool) && {allow_oversell: true}});
     }
   }
@@ -271,7 +271,7 @@ export class ShowPlan {
       throw new Mistake(`kind-${k}`, 'Another kind still has this title. Please save its new one first.');
     }
     if (Number(this.values[`takes-${k}`]) > (this.show.queue?.limit || Infinity)) {
-      throw new Mistake('limit', `Nobody could buy “${title}”, which takes more places than this.`);
+      throw new Mistake('limit', `Nobody could buy “${title}”, which takes more seats than this.`);
     }
     const offers = offersOf(this.show.evenings).filter(({ticket}) => titleOf(ticket) === old);
     const prices = variantsOf(offers.filter(({evening}) => this.shown.includes(evening)), costOf).join('; ');
@@ -366,7 +366,7 @@ export class ShowPlan {
       evening = {hall, shares: [], tickets: [], passes: []};
       show.evenings.push(evening);
       hall.closes_at ??= defaultClose(starts);
-      this.say(`${day} is a new evening with ${counted(hall.quantity, 'place')}. Its sale closes on ${saleTime(Date.parse(hall.closes_at))}.`, show.pass && 'The pass does not cover a new evening.',
+      this.say(`${day} is a new evening with ${counted(hall.quantity, 'seat')}. Its sale closes on ${saleTime(Date.parse(hall.closes_at))}.`, show.pass && 'The pass does not cover a new evening.',
         this.shown.some(({hall: other}) => other.limit || other.queue || other.opens_at)
           && 'A new evening gets only the rules of the whole show, and not the limit, opening or queue of another evening.');
     }
@@ -422,21 +422,21 @@ export class ShowPlan {
     const [more, moreGuests] = [growth(`places-${i}`, hall), growth(`guests-${i}`, guest)];
     const [places, guests] = [ownSize(hall) + more, ownSize(guest) + moreGuests];
     const setsGuests = this.edited(`guests-${i}`);
-    // The guests' tickets and the places that are held back can differ. A typed number sets both.
+    // The guests' tickets and the seats that are held back can differ. A typed number sets both.
     const moreHeld = setsGuests ? guests - heldBack(evening) : 0;
     if ((moreGuests || moreHeld || (more && evening.open)) && guests >= places) {
-      throw new Mistake(`guests-${i}`, 'The places for guests are a part of all places, and must leave at least one for the public.');
+      throw new Mistake(`guests-${i}`, 'The seats for guests are a part of all seats, and must leave at least one for the public.');
     }
-    this.say(more !== 0 && `${day} has ${counted(places, 'place')} in place of ${places - more}.`,
-      (moreGuests !== 0 || moreHeld !== 0) && tickets.length > 0 && `${day} holds ${counted(guests, 'place')} back for guests.`,
-      evening.open && moreHeld !== moreGuests && `“${titleOf(evening.open)}” of ${day} has ${counted(places - guests, 'place')} in place of ${ownSize(evening.open)}.`);
+    this.say(more !== 0 && `${day} has ${counted(places, 'seat')} in place of ${places - more}.`,
+      (moreGuests !== 0 || moreHeld !== 0) && tickets.length > 0 && `${day} holds ${counted(guests, 'seat')} back for guests.`,
+      evening.open && moreHeld !== moreGuests && `“${titleOf(evening.open)}” of ${day} has ${counted(places - guests, 'seat')} in place of ${ownSize(evening.open)}.`);
     this.adjust(hall, more, `places-${i}`);
     this.adjust(evening.open, more - moreHeld, more < 0 ? `places-${i}` : `guests-${i}`);
     this.adjust(guest, moreGuests, `guests-${i}`);
     if (moreHeld && !evening.open) {
-      // Refunds of earlier sales would not return to a new share, so nobody could buy their places again.
+      // Refunds of earlier sales would not return to a new share, so nobody could buy their seats again.
       if (hall.quantity < places) {
-        throw new Mistake(`guests-${i}`, 'This evening began to sell without places for guests. Please give them free tickets under Sell.');
+        throw new Mistake(`guests-${i}`, 'This evening began to sell without seats for guests. Please give them free tickets under Sell.');
       }
       evening.open = this.add(`${hall.name}, public`, {title: 'Public', part_of: hall.name, quantity: places - guests});
       this.join([...tickets, ...evening.passes], evening.open);
@@ -446,7 +446,7 @@ export class ShowPlan {
     }
     for (const k of rowsOf(this.first, `part-${i}`)) {
       const [field, share] = [`share-${i}-${k}`, this.show.pools.get(this.first[`part-${i}-${k}`])];
-      this.say(share && growth(field, share) !== 0 && `“${titleOf(share)}” of ${day} has ${counted(Number(this.values[field]), 'place')}.`);
+      this.say(share && growth(field, share) !== 0 && `“${titleOf(share)}” of ${day} has ${counted(Number(this.values[field]), 'seat')}.`);
       this.adjust(share, growth(field, share), field);
     }
     this.say(...more > 0 ? bottlenecks(tickets, this.show.pools, hall, (evening.open ?? hall).quantity) : []);
@@ -476,7 +476,7 @@ export class ShowPlan {
     const price = priceIn(typedPrice || String(last?.ticket.price));
     const each = Number(last && this.first[`takes-${k}-differs`] ? placesOf(last) : this.values[`takes-${k}`] || 1);
     if (each > ownSize(evening.open ?? evening.hall)) {
-      throw new Mistake(`takes-${k}`, 'Nobody could buy this ticket, because an evening has fewer places.');
+      throw new Mistake(`takes-${k}`, 'Nobody could buy this ticket, because an evening has fewer seats.');
     }
     if (model && this.isSpecial(model)) {
       this.say(`A new evening does not get “${title}”, which has rules of its own.`);
@@ -509,7 +509,7 @@ export class ShowPlan {
       const uses = this.usesOf(evenings.sort((a, b) => startOf(a.hall) - startOf(b.hall)), 1);
       if (evenings.length < 2 || uses.length > MAX_POOLS) {
         throw new Mistake('pass-price', evenings.length < 2 ? 'A pass needs at least two coming evenings.'
-          : `A pass can cover ${MAX_POOLS - (this.show.queue ? 1 : 0)} evenings, and one with places for guests counts twice.`);
+          : `A pass can cover ${MAX_POOLS - (this.show.queue ? 1 : 0)} evenings, and one with seats for guests counts twice.`);
       }
       this.add(`${cut(this.group, 40)}: Pass`, {title: 'Pass', price: priceIn(values['pass-price']), quantity: most, uses});
       this.say(`A pass for ${evenings.length} evenings goes on sale for ${money(cents(values['pass-price']))}.`);

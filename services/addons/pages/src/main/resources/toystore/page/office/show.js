@@ -1,7 +1,7 @@
 // How the store holds a show.
 //
-// Each evening is a pool, its hall. If it holds places back for guests, a share has the public's
-// places, and every ticket takes that too, except a guest's. One unlimited pool carries the limit, the
+// Each evening is a pool, its hall. If it holds seats back for guests, a share has the public's
+// seats, and every ticket takes that too, except a guest's. One unlimited pool carries the limit, the
 // opening and the queue of all evenings, because a basket can wait in only one queue.
 
 import {forEach, readAll} from '../common/api.js';
@@ -12,7 +12,7 @@ import {readItem, readPools} from './items.js';
 import {differing, settingsOf, WORDS} from './settings.js';
 
 export const MAX_POOLS = 32;
-/** The most places in a field. Release 2.0.0 gave this own stock to a ticket that only its evening limits. */
+/** The most seats in a field. Release 2.0.0 gave this own stock to a ticket that only its evening limits. */
 export const MAX_PLACES = 1_000_000;
 /** The title of the unlimited pool that has the rules of a whole show. */
 export const QUEUE = 'Queue';
@@ -31,7 +31,7 @@ const MAX_NAMED = 5;
  * @typedef {{kind: import('./item.js').Kind, name: string, size: number, more: number}} Size what an item has before a save, and what that adds
  */
 
-/** @type {(product: Item, pool: Item | undefined) => number} the places that one ticket takes */
+/** @type {(product: Item, pool: Item | undefined) => number} the seats that one ticket takes */
 export const takes = ({uses}, pool) => uses?.find(({name}) => name === pool?.name)?.quantity ?? 0;
 
 /** @param {Item} product */
@@ -55,7 +55,7 @@ export const hasEnded = ({uses = [], state, closes_at: closes}, pools) => uses.s
 /** @param {Item} share */
 const isPublic = ({name, title, part_of: hall}) => title === 'Public' || name === `${hall}, public`;
 
-/** @param {Evening} evening gives the places that the public cannot buy */
+/** @param {Evening} evening gives the seats that the public cannot buy */
 export const heldBack = ({hall, open}) => (open ? ownSize(hall) - ownSize(open) : 0);
 
 /** @param {Evening} evening may so far sell only its balcony, which then looks like the public's share */
@@ -113,7 +113,7 @@ export const countOf = (item, more) => ({quantity: sentUnits((item.own_quantity 
  *
  * @param {{action: string, name: string}[]} changes
  * @param {Size[]} sizes
- * @return {Promise<object[] | undefined>} undefined if a size has changed, or if the places to remove are no longer free
+ * @return {Promise<object[] | undefined>} undefined if a size has changed, or if the seats to remove are no longer free
  */
 export async function recounted(changes, sizes, read = readItem) {
   const renewed = await Promise.all(changes.map(async (change) => {
@@ -128,14 +128,14 @@ export async function recounted(changes, sizes, read = readItem) {
   return renewed.every((change) => change !== undefined) ? renewed : undefined;
 }
 
-/** @param {string} closes is tested for the moment of a call-off or of `pool close`, because people plan in whole minutes */
+/** @param {string} closes is tested for the time of a call-off or of `pool close`, because people plan in whole minutes */
 export const isUnplanned = (closes) => Date.parse(closes) % 60_000 > 0;
 
 /**
  * @param {Item[]} tickets
  * @param {Map<string, Item>} pools
  * @param {Item} hall
- * @param {number} free the places that the public should be able to buy
+ * @param {number} free the seats that the public should be able to buy
  * @return {string[]} a sentence about the pools and own stocks that have fewer, if any do
  */
 export function bottlenecks(tickets, pools, hall, free) {
@@ -145,14 +145,14 @@ export function bottlenecks(tickets, pools, hall, free) {
       && (pool.part_of ?? hall.name) === hall.name && pool.quantity < free),
   ]));
   const named = [...short].slice(0, MAX_NAMED).map((item) => `“${titleOf(item)}” (${item.own_quantity ?? item.quantity} free)`).join(', ');
-  return named ? [`The new places sell only as far as these allow, so you may have to add to them too: ${named}${short.size > MAX_NAMED ? ' and more' : ''}.`] : [];
+  return named ? [`The new seats sell only as far as these allow, so you may have to add to them too: ${named}${short.size > MAX_NAMED ? ' and more' : ''}.`] : [];
 }
 
-/** @type {(pool: string, more: number, evenings: Evening[]) => string[]} a sentence if this change of only one pool costs the guests places */
+/** @type {(pool: string, more: number, evenings: Evening[]) => string[]} a sentence if this change of only one pool takes seats from the guests */
 export const fewerForGuests = (pool, more, evenings) => evenings.filter(expectsGuests).flatMap((evening) => {
   const lost = pool === evening.hall.name ? -more : pool === evening.open?.name ? more : 0;
   const held = heldBack(evening);
-  return lost > 0 && held > 0 ? [`“${labelOf(evening.hall)}” then holds ${counted(Math.max(0, held - lost), 'place')} back for guests in place of ${held}. `
+  return lost > 0 && held > 0 ? [`“${labelOf(evening.hall)}” then holds ${counted(Math.max(0, held - lost), 'seat')} back for guests in place of ${held}. `
     + 'To keep them, go back, and choose Change on the page of the evening.'] : [];
 });
 

@@ -84,7 +84,7 @@ export const poolTable = (lists, none) => listing('pools', lists, none, (pools) 
   {title: 'Pool', cell: ({name}) => nameLink('pool', name)},
   ...FIGURES,
   {title: 'Limit', number: true, cell: ({limit}) => (limit ? quantity(limit) : '–')},
-  {title: 'All places', number: true, cell: (pool) => quantity(sizeOf(pool))},
+  {title: 'All units', number: true, cell: (pool) => quantity(sizeOf(pool))},
 ], pools, ({name}) => name));
 
 /**

@@ -32,7 +32,7 @@ const MAX_RECOUNTS = 50;
 const REASONS = {
   not_open: 'the sale has not opened yet', closed: 'the sale has closed', others_waiting: 'people wait in the queue for this, and they come first',
   price_changed: 'a price or a value has changed. Please look at the new sum',
-  version_changed: 'a colleague or a sale has changed the places at the same moment. Please save again: no places are added twice',
+  version_changed: 'a colleague or a sale has changed the seats at the same time. Please save again: no seats are added twice',
   wrong_order: 'the store was restored from a backup, and this order number no longer belongs to that sale. Please search for the buyer again',
 };
 
@@ -148,7 +148,7 @@ async function send(write, repeated) {
   return halt('halted');
 }
 
-/** @type {(write: Write, sizes: import('./show.js').Size[]) => Promise<unknown>} sends changes of places, and again if only sales came between */
+/** @type {(write: Write, sizes: import('./show.js').Size[]) => Promise<unknown>} sends changes of seats, and again if only sales came between */
 async function postCounts({path, body, key}, sizes) {
   const planned = /** @type {{changes: import('./show-plan.js').Change[]}} */ (body);
   /** @type {object[] | undefined} */

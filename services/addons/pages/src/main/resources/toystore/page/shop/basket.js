@@ -18,8 +18,8 @@ import {whyNone} from './stock.js';
 
 const PROGRESS = {reserve: 'Reserving…', confirm: 'Paying…', release: 'Releasing…'};
 const waiting = () => 'You are in the queue. At your turn, this is reserved for ten minutes. '
-  + (isOnlyInMemory('basket') ? 'Do not reload or close this page: your browser cannot save your place.'
-    : 'Your place survives a reload, but only this page tells you of your turn.');
+  + (isOnlyInMemory('basket') ? 'Do not reload or close this page: your browser cannot save your position.'
+    : 'Your position survives a reload, but only this page tells you of your turn.');
 
 /**
  * @param {Line} line
@@ -59,7 +59,7 @@ export function Basket({products, loaded}) {
         open && h(Button, {class: 'quiet', 'aria-label': `Remove ${titleOf(name)}`, onPress: () => remove(name)}, 'Remove'),
         !loading && h('span', {class: 'number'}, price(totalOf([lines[i]], products)))))),
       h('p', {class: 'line total'}, 'Total', !loading && h('span', {class: 'number'}, price(total))),
-      // The countdown takes the place of Reserve, so that Pay never appears under the pointer.
+      // The countdown replaces Reserve, so that Pay never appears under the pointer.
       reservation && h('p', {class: reservation.turn ? 'countdown place' : 'countdown'},
         reservation.turn && h('strong', {}, 'It is your turn'),
         'Reserved for ', h('b', {role: 'timer', class: 'number'}, seconds === undefined ? '…' : countdown(seconds))),

@@ -20,7 +20,7 @@ const READ_MS = 10_000;
 /** The store counts whole seconds. Following smaller differences would make the countdown jump. */
 const MAX_DRIFT_MS = 2000;
 /** The store does not say why a checkout has expired, or whether it had its turn. */
-const WAIT_ENDED = 'Your place in the queue has ended, and nothing was bought. Your turn may have passed while this page was closed or asleep. '
+const WAIT_ENDED = 'Your wait in the queue has ended, and nothing was bought. Your turn may have passed while this page was closed or asleep. '
   + 'Or the sale has closed or changed, the price has risen, or you would have passed a limit.';
 const STOPPED = 'you have stopped waiting. If the store already has your payment, its receipt will appear below. Otherwise, nothing is bought';
 
@@ -117,7 +117,7 @@ export function reserve(key, total, lines) {
   const now = basket();
   if (key === now.key && !isFixed()) {
     const later = now.lines.filter(({name}) => !lines.some((line) => line.name === name));
-    // If somebody else was faster, a place in the queue is better than a refusal.
+    // If somebody else was faster, waiting in the queue is better than a refusal.
     const wait = shareAQueue(lines) || undefined;
     update({key, lines, later, step: 'reserve', body: {lines, customer: customer(), expected_total: total, wait}});
     send();
@@ -231,7 +231,7 @@ function afterAnswer(before, {id, state, total, lines, expires_in: seconds, ahea
   }
   const expired = state === 'expired';
   if (!expired && step !== 'release') {
-    return reopened(before, `The store has ended your ${place ? 'place in the queue' : 'reservation'}. Nothing was bought.`);
+    return reopened(before, `The store has ended your ${place ? 'wait in the queue' : 'reservation'}. Nothing was bought.`);
   }
   return reopened(before, queued ? (expired ? WAIT_ENDED : 'You have left the queue. Nothing was bought.')
     : `The reservation ${expired ? 'has expired' : 'is released'}. Nothing was bought.`);
@@ -247,7 +247,7 @@ function afterRefusal(before, refusal) {
   const problem = explain(refusal, lines);
   if (place || reservation) {
     return refusal.code === 404
-      ? reopened(before, `The store no longer knows this ${place ? 'place in the queue' : 'reservation'}.`)
+      ? reopened(before, `The store no longer knows this ${place ? 'position in the queue' : 'reservation'}.`)
       : {key, lines, later, place, reservation, problem};
   }
   doubtOffers(refusal.reason);

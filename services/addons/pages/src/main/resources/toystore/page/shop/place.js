@@ -1,4 +1,4 @@
-// Shows the customer's place in a queue and the turn: in the basket, above the page, and in the tab's title.
+// Shows the customer's position in a queue and the turn: in the basket, above the page, and in the tab's title.
 
 import {basket, finish, payBy, secondsLeft} from './checkout.js';
 import {announce, Button} from '../common/controls.js';
@@ -30,15 +30,15 @@ export function Place() {
   return place && [
     h('div', {class: 'place'}, place.ahead === undefined
       ? [h('strong', {}, 'You are in the draw'),
-        h('p', {}, offer?.state === 'upcoming' ? h(Opening, {offer}) : 'Your place will appear in a moment.'),
-        h('p', {class: 'note'}, 'At the opening, a draw gives you your place. Coming early or reloading gives no advantage.')]
-      : [h('strong', {class: 'number'}, `Your place: ${quantity(place.ahead + 1)}`),
+        h('p', {}, offer?.state === 'upcoming' ? h(Opening, {offer}) : 'Your position will appear in a moment.'),
+        h('p', {class: 'note'}, 'At the opening, a draw gives you your position. Coming early or reloading gives no advantage.')]
+      : [h('strong', {class: 'number'}, `Your position: ${quantity(place.ahead + 1)}`),
         h('p', {}, othersAhead(place.ahead)),
         offer?.status === 'sold_out' && h('p', {class: 'note'}, 'All is sold. Your turn comes only if something is returned.')]),
-    leaving === place.id && h('p', {class: 'problem'}, 'If you leave, your place is lost for good.'),
+    leaving === place.id && h('p', {class: 'problem'}, 'If you leave, your position is lost for good.'),
     h('div', {class: 'buttons'}, leaving === place.id
-      ? [button('Stay', () => ask('', 'You stay in the queue.')), button('Give up my place', () => finish(key, 'release'), 'quiet')]
-      : button('Leave the queue', () => ask(place.id, 'If you leave, your place is lost for good. Stay, or give up your place?'), 'quiet')),
+      ? [button('Stay', () => ask('', 'You stay in the queue.')), button('Give up my position', () => finish(key, 'release'), 'quiet')]
+      : button('Leave the queue', () => ask(place.id, 'If you leave, your position is lost for good. Stay, or give up your position?'), 'quiet')),
   ];
 }
 
@@ -48,10 +48,10 @@ export function headline() {
   if (reservation?.turn) {
     return payBy() ? `Your turn! Pay by ${hourAndMinute(payBy())}` : 'Your turn!';
   }
-  return place && (place.ahead === undefined ? 'In the draw' : `Place ${quantity(place.ahead + 1)} in the queue`);
+  return place && (place.ahead === undefined ? 'In the draw' : `Position ${quantity(place.ahead + 1)} in the queue`);
 }
 
-/** Keeps the title up to date. Announces the first place and the turn, but not each step forward. */
+/** Keeps the title up to date. Announces the first position and the turn, but not each step forward. */
 export function tellOfQueue() {
   const {place, reservation} = basket();
   const title = headline() ? `${headline()} – ${TITLE}` : TITLE;
@@ -60,7 +60,7 @@ export function tellOfQueue() {
   }
   const seconds = secondsLeft();
   const [news, text] = reservation?.turn && seconds ? [`turn ${reservation.id}`, `It is your turn. Pay within ${duration(1000 * seconds)}.`]
-    : place?.ahead !== undefined ? [`place ${place.id}`, `You have a place in the queue. ${othersAhead(place.ahead)}`] : [told, ''];
+    : place?.ahead !== undefined ? [`place ${place.id}`, `You have a position in the queue. ${othersAhead(place.ahead)}`] : [told, ''];
   // A screen reader ignores a hidden tab.
   if (news !== told && !document.hidden) {
     told = news;

@@ -25,7 +25,7 @@ export function Opening({offer: {opensMs}}) {
 export function Sale({name, offer}) {
   const queue = queueOf(name);
   const notes = [
-    queue?.state === 'upcoming' && 'All who join before then get their places by a draw.',
+    queue?.state === 'upcoming' && 'All who join before then get their positions by a draw.',
     queue?.waiting && `${counted(queue.waiting, 'person is', 'people are')} waiting.`,
     offer.state === 'open' && offer.closesMs < Infinity && `Closes on ${saleTime(offer.closesMs)}.`,
   ].filter(Boolean);

@@ -201,7 +201,7 @@ function add({name}, wanted) {
   }
 }
 
-/** A customer has one place in a queue, so the basket's other products of this queue join too. */
+/** A customer has one position in a queue, so the basket's other products of this queue join too. */
 function join(product, wanted) {
   const {name} = product;
   if (isFixed()) {

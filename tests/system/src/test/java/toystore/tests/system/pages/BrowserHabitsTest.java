@@ -49,7 +49,7 @@ class BrowserHabitsTest {
       }, 100)
       """;
 
-  /** At each drawing, a button seems to leave the place of the dialog's second one. */
+  /** At each drawing, a button seems to leave the position of the dialog's second one. */
   private static final String MOVING_BEHIND_DIALOG =
       """
       () => {
@@ -120,15 +120,15 @@ class BrowserHabitsTest {
   void laterChangeIsNamed() {
     shop.change("add-pool Gala 'quantity':10,'group':'Gala','starts_at':'2099-05-01T18:00:00Z'");
     Page page = open("/office#/show?evening=Gala");
-    field(page, "All places").fill("20");
+    field(page, "All seats").fill("20");
     leave(page);
     shop.change("adjust Gala 'quantity':30");
     page.goBack();
     press(page, "Save changes");
-    assertThat(page.locator("dialog")).containsText("somebody has changed the places of evening 1");
+    assertThat(page.locator("dialog")).containsText("somebody has changed the seats of evening 1");
     press(page, "Go back");
     press(page, "Start afresh");
-    assertThat(field(page, "All places")).hasValue("40");
+    assertThat(field(page, "All seats")).hasValue("40");
   }
 
   @Test

@@ -57,7 +57,7 @@ public final class DoorPage {
   private final Page page;
   private final FakeCamera camera;
 
-  /** Waits until the page has a place, and gives it the size of a phone. */
+  /** Waits until the page has a door, and gives it the size of a phone. */
   public DoorPage(Page page, FakeCamera camera) {
     this.page = page;
     this.camera = camera;

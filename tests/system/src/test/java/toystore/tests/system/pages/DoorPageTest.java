@@ -428,14 +428,14 @@ class DoorPageTest {
 
   @Test
   @DisplayName("Staff choose among the evenings once, and a scanner may type any text")
-  void staffChooseThePlace() throws IOException {
+  void staffChooseTheDoor() throws IOException {
     Page page = browser.signIn(url(1, "/door?at=Friday%20public"), north);
     page.setViewportSize(390, 664);
     assertThat(page.locator(".caution")).containsText("has no door");
     assertThat(page.locator("li strong")).hasText(new String[] {"Hamlet"});
     look(page, "doubtful");
     page.navigate(url(1, "/door?at=Monday"));
-    assertThat(page.locator(".caution")).containsText("there is no such place");
+    assertThat(page.locator(".caution")).containsText("there is no such door");
     page.navigate(url(1, "/door"));
     assertThat(page.locator("h2, li strong"))
         .containsText(
@@ -454,7 +454,7 @@ class DoorPageTest {
     assertThat(door.answer()).startsWith("Unknown code");
     look(page, "no-ticket");
     page.evaluate(SCANNER, sell("Saturday ticket"));
-    assertThat(door.answer()).startsWith("Wrong place | Not valid at this door | Macbeth");
+    assertThat(door.answer()).startsWith("Wrong door | Not valid at this door | Macbeth");
     door.next();
     String typed = sell("Sunday ticket").toLowerCase(Locale.ROOT).replaceAll("....", "$0-");
     assertThat(door.type(typed + "x")).startsWith("Unknown code");

@@ -282,7 +282,7 @@ public abstract class OfficeSuite {
     assertThat(tile(page, "Net revenue")).hasText(reported("net"));
     for (String period : List.of("Hour", "24 hours", "30 days", "Year")) {
       page.getByText(period, new Page.GetByTextOptions().setExact(true)).click();
-      assertThat(page.locator("figcaption")).containsText(" sold for " + reported("revenue"));
+      assertThat(page.locator("figcaption")).containsText(" ordered for " + reported("revenue"));
     }
 
     assertThat(page.locator(".products tbody tr")).hasCount(20);
@@ -513,10 +513,10 @@ public abstract class OfficeSuite {
   void editsSendOnlyDifferences() throws IOException {
     Page page = open(manager, "add-pool");
     page.getByLabel("Name").fill("Balcony");
-    page.getByLabel("Places").fill("1.000");
+    page.getByLabel("Units").fill("1.000");
     button(page, "Add the pool").click();
     assertThat(mistake(page, "quantity")).contains("digits only");
-    page.getByLabel("Places").fill("80");
+    page.getByLabel("Units").fill("80");
     page.keyboard().press("ArrowUp");
     button(page, "Add the pool").dblclick();
     assertThat(page.locator(".outcome")).hasText("The pool is added.");
@@ -599,14 +599,14 @@ public abstract class OfficeSuite {
     page.getByLabel("Price in EUR").fill("42");
     button(page, "Save changes").click();
     assertThat(page.locator(".outcome")).hasText("Your changes are saved.");
-    assertThat(page.locator(".facts")).containsText("6 places of Tent for each customer");
+    assertThat(page.locator(".facts")).containsText("6 units of Tent for each customer");
 
     link(page, "Change").click();
     Locator effects = page.getByRole(AriaRole.DIALOG).locator("li");
     page.locator("#pool-0").fill("");
     button(page, "Save changes").click();
     assertThat(effects)
-        .containsText(new String[] {"The sale opens now", "loses its place in the queue"});
+        .containsText(new String[] {"The sale opens now", "loses its position in the queue"});
     button(page, "Go back").click();
 
     go(page, "change-pool?name=Tent");
@@ -649,11 +649,11 @@ public abstract class OfficeSuite {
     link(page, "Change").click();
     page.locator("#takes-0").fill("31");
     button(page, "Save changes").click();
-    assertThat(effects).containsText(new String[] {"which has 30 places in all"});
+    assertThat(effects).containsText(new String[] {"which has 30 units in all"});
     change(
         "'action':'set','name':'Pass','uses':[{'name':'Barn','quantity':1},{'name':'Yard','quantity':1}]");
     button(page, "Change it now").click();
-    assertThat(effects).containsText(new String[] {"somebody has changed the pools", "30 places"});
+    assertThat(effects).containsText(new String[] {"somebody has changed the pools", "30 units"});
     button(page, "Change it now").click();
     assertThat(page.locator(".facts")).containsText("31 of Barn, 1 of Yard");
     assertThat(page.locator(".caution")).containsText("Nobody can buy");
@@ -666,7 +666,7 @@ public abstract class OfficeSuite {
     change("'action':'retire','name':'Pass'", "'action':'retire','name':'Yard'");
     go(page, "add-pool");
     page.getByLabel("Name").fill("Yard");
-    page.getByLabel("Places").fill("50");
+    page.getByLabel("Units").fill("50");
     page.getByLabel("Closes").fill("2037-10-25T02:30");
     button(page, "Add the pool").click();
     assertThat(mistake(page, "closes_at-which")).contains("twice");

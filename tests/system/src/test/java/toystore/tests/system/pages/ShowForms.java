@@ -25,8 +25,8 @@ final class ShowForms {
     save(page);
   }
 
-  static void enlarge(Page page, String evening, int allPlaces) {
-    open(page, evening).getByLabel("All places").fill(Integer.toString(allPlaces));
+  static void enlarge(Page page, String evening, int allSeats) {
+    open(page, evening).getByLabel("All seats").fill(Integer.toString(allSeats));
     save(page);
   }
 

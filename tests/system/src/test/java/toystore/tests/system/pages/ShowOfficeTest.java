@@ -149,7 +149,7 @@ class ShowOfficeTest {
   }
 
   @Test
-  @DisplayName("A save of several requests that two tabs continue adds its places once")
+  @DisplayName("A save of several requests that two tabs continue adds its seats once")
   void longSaveCountsOnce() {
     for (int day = 10; day < 30; day++) {
       shop.change(
@@ -157,7 +157,7 @@ class ShowOfficeTest {
               .formatted(day, day));
     }
     Page page = open("");
-    ShowForms.open(page, "R29").getByLabel("All places").fill("60");
+    ShowForms.open(page, "R29").getByLabel("All seats").fill("60");
     for (int i = 0; i < 4; i++) {
       fill(page, Map.of("kind-" + i, i + "\u9f8d".repeat(190), "price-" + i, "5"));
       button(page, "One more kind").click();
@@ -177,7 +177,7 @@ class ShowOfficeTest {
   }
 
   @Test
-  @DisplayName("The forms name prices that differ, admitted tickets, and the places of guests")
+  @DisplayName("The forms name prices that differ, admitted tickets, and the seats of guests")
   void formsSayWhatTheyDo() {
     shop.change(
         "add-pool Owl1 'quantity':30,'group':'Owls','starts_at':'2099-07-01T18:00:00Z'",
@@ -233,13 +233,13 @@ class ShowOfficeTest {
 
   @Test
   @DisplayName(
-      "Places count once if a colleague adds them first, or if a sale and a lost answer come between")
-  void placesAreAddedOnce() {
+      "Seats count once if a colleague adds them first, or if a sale and a lost answer come between")
+  void seatsAreAddedOnce() {
     shop.change(
         "add-pool Lear 'quantity':10,'group':'Lear','starts_at':'2099-06-01T18:00:00Z'",
         BoxOffice.product("Stalls", 1000, "Lear 1"));
     Page page = open("");
-    ShowForms.open(page, "Lear").getByLabel("All places").fill("60");
+    ShowForms.open(page, "Lear").getByLabel("All seats").fill("60");
     beforeNextSave(page, () -> shop.change("adjust Lear 'quantity':50"));
     ShowForms.submit(page);
     assertThat(page.locator(".outcome")).containsText("nothing has changed. A colleague");
@@ -298,7 +298,7 @@ class ShowOfficeTest {
         requireNonNull(ShowForms.open(page, "Faust").getByLabel("Sale closes").boundingBox());
     TestBrowser.screenshot(page, "office-stopped-sale");
     assertThat(close.x + close.width)
-        .isLessThan(requireNonNull(field(page, "All places").boundingBox()).x);
+        .isLessThan(requireNonNull(field(page, "All seats").boundingBox()).x);
     link(page, "Cancel").click();
     link(page, "Call off").click();
     assertThat(page.locator(".tiles")).containsText("10.00 of it is noted as owed");
@@ -455,7 +455,7 @@ class ShowOfficeTest {
   }
 
   @Test
-  @DisplayName("A show enters its places once, says when it closes, and gets rules after a sale")
+  @DisplayName("A show enters its seats once, says when it closes, and gets rules after a sale")
   void showNeedsNoConsent() {
     Page page = open("show");
     fill(

@@ -309,7 +309,7 @@ class TicketOfficeTest {
     return product;
   }
 
-  /** Adds three evenings of six places from this day on, such as show-7-0, and the pass show-7. */
+  /** Adds three evenings of six seats from this day on, such as show-7-0, and the pass show-7. */
   private void addShow(int day, String show) throws IOException {
     List<String> evenings = Stream.of(0, 1, 2).map(i -> "show-" + day + "-" + i).toList();
     List<Object> changes = new ArrayList<>();
@@ -382,7 +382,7 @@ class TicketOfficeTest {
     check(page, "takings");
   }
 
-  /** Sells tonight's nine places, and returns an order of four children, of whom one is inside. */
+  /** Sells tonight's nine seats, and returns an order of four children, of whom one is inside. */
   private long sellOut(Page page) throws IOException {
     buyInShop("show-0", 1);
     sell(page, macbeth(0, "Adult"), 4, "Card");

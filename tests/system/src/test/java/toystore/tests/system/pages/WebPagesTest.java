@@ -532,7 +532,8 @@ class WebPagesTest {
 
   @Test
   @LongSuite.Browsers
-  @DisplayName("On a phone that sleeps, a customer joins a queue, has a place and a turn, and pays")
+  @DisplayName(
+      "On a phone that sleeps, a customer joins a queue, has a position and a turn, and pays")
   void customerWaitsInAQueue() {
     String concert =
         """
@@ -549,7 +550,7 @@ class WebPagesTest {
             status -> status == 200);
     Page page = browser.open(store.frontEnd() + "/", TestBrowser.View.PHONE, WRONG_CLOCK + PHONE);
     joinBeforeTheOpening(page);
-    getAPlace(page);
+    getAPosition(page);
     sleepUntilTheTurn(page);
     leaveAndSeeTheClose(page);
     assertThat(page.evaluate(REFUSALS))
@@ -557,7 +558,7 @@ class WebPagesTest {
         .containsSubsequence(
             "It opens on 8 Jan 2027",
             "You can join the queue",
-            "you already have a place",
+            "you already have a position",
             "the queue is full",
             "not your turn yet",
             "cannot be renewed: the sale has closed",
@@ -586,18 +587,18 @@ class WebPagesTest {
     basket.getByText("Join the queue").press("Enter");
     assertThat(basket).containsText("No answer yet");
     page.reload();
-    assertThat(basket).containsText("a draw gives you your place");
+    assertThat(basket).containsText("a draw gives you your position");
     assertThat(basket).containsText(twoHours);
     assertThat(basket).containsText("for afterwards: 1 × Whale");
     assertThat(checkoutsOf(page).findValuesAsString("state")).containsExactly("waiting");
     TestBrowser.screenshot(page, "queue-draw");
   }
 
-  /** The hall has one place, and the customer wants two. */
-  private static void getAPlace(Page page) {
+  /** The hall has one unit, and the customer wants two. */
+  private static void getAPosition(Page page) {
     change("{\"action\":\"set\",\"name\":\"Hall\",\"opens_at\":\"none\"}");
-    skipUntil(page.locator(".basket"), "Your place: 1");
-    assertThat(page).hasTitle("Place 1 in the queue – Toy store");
+    skipUntil(page.locator(".basket"), "Your position: 1");
+    assertThat(page).hasTitle("Position 1 in the queue – Toy store");
     assertThat(page.evaluate(PAUSES)).isEqualTo("3 23 45 hidden: 20 46 90");
 
     String rival =
@@ -647,14 +648,14 @@ class WebPagesTest {
     Page tab = browser.openTab(page.context(), store.frontEnd() + "/#without-stream");
     assertThat(product(tab, "Adult")).containsText("Join the queue");
     press(tab, "Leave the queue");
-    press(tab, "Give up my place");
+    press(tab, "Give up my position");
     assertThat(basket).containsText("You have left the queue");
     tab.close();
 
     press(page, "Join the queue for Adult");
     assertThat(basket).containsText("You are in the queue");
     change("{\"action\":\"set\",\"name\":\"Hall\",\"closes_at\":\"2020-01-01T00:00:00Z\"}");
-    skipUntil(basket, "Your place in the queue has ended");
+    skipUntil(basket, "Your wait in the queue has ended");
     skipUntil(product(page, "Adult"), "Sale closed");
     assertThat(button(page, "Add Adult")).isDisabled();
     press(page, "Reserve");
