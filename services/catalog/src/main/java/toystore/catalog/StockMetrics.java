@@ -82,7 +82,7 @@ final class StockMetrics {
     Meters.gauge(
         metrics,
         "toystore.stock",
-        "Pieces of a product, by state.",
+        "Units of a product, by state.",
         () -> current(name, value),
         "product",
         name,

@@ -37,7 +37,7 @@ tags:
       confirms or releases it, or it expires. These operations refuse unknown fields and parameters.
   - name: tickets
     description: |
-      Each unit of an order is a ticket, whose code gets its holder in once at each place. The page
+      Each unit of an order is a ticket, whose code gets its holder in once at each door. The page
       `/door` scans codes with these operations. They refuse unknown fields and parameters.
   - name: feed
     description: |
@@ -1107,7 +1107,7 @@ paths:
     post:
       operationId: releaseCheckout
       tags: [checkouts]
-      summary: Returns the reserved units to the stock, or gives up the place in a queue.
+      summary: Returns the reserved units to the stock, or gives up the position in a queue.
       description: |
         A repeat has no further effect, and needs no key. The reason of a refusal is `confirmed` or
         `expired`. After the refusal `expired`, no confirm can succeed. Needs the role `buy`.
@@ -1367,9 +1367,9 @@ paths:
     post:
       operationId: admit
       tags: [tickets]
-      summary: Admits the holder of a code at a place, or undoes that.
+      summary: Admits the holder of a code at a door, or undoes that.
       description: |
-        Of any number of requests with different keys, exactly one admits a ticket at a place. The
+        Of any number of requests with different keys, exactly one admits a ticket at a door. The
         reason of a refusal is the first of `replaced`, `cancelled`, `wrong_place`,
         `already_admitted` and `too_many` that applies. That of an undo is `replaced` or
         `not_admitted`. Needs the role `door`.
@@ -1411,7 +1411,7 @@ paths:
     get:
       operationId: countAdmissions
       tags: [tickets]
-      summary: Returns how many are admitted at a place now.
+      summary: Returns how many tickets and seats are admitted at a door now.
       description: An unknown name has no admissions. Needs the role `door`.
       parameters:
         - name: at
@@ -1476,11 +1476,11 @@ paths:
     get:
       operationId: getSalesReport
       tags: [reports]
-      summary: Returns the sold and the cancelled units with their money.
+      summary: Returns the ordered and the cancelled units with their money.
       description: |
         Units and money count on the day on which they happened. So a cancellation counts with its
-        amount on its own day, also if its order is before `from` or archived. The report shows one
-        moment, and has everything that was acknowledged before the request.
+        amount on its own day, also if its order is before `from` or archived. The report shows the
+        store at one time, and has everything that was acknowledged before the request.
 
         The first request for a range and a zone counts all orders, and a repetition at the same front
         end only the new ones. After status 503, a repetition continues the work. A report with more
@@ -1567,14 +1567,15 @@ paths:
       summary: Returns each sale, refund and payout of some days, oldest first.
       description: |
         They add up to `/reports/sales` and `/reports/takings`. Follow `Link` until there is none, also
-        after an empty page. All pages show the moment of the first one. Needs the role `sell`.
+        after an empty page. All pages show the store as it was at the time of the first one. Needs the
+        role `sell`.
       parameters:
         - {$ref: "#/components/parameters/FirstDay"}
         - {$ref: "#/components/parameters/LastDay"}
         - {$ref: "#/components/parameters/Zone"}
         - name: after
           in: query
-          description: The place from the `Link` of the previous page.
+          description: The cursor from the `Link` of the previous page.
           schema: {type: string}
       responses:
         "200":
@@ -1596,7 +1597,7 @@ paths:
         "400": {$ref: "#/components/responses/Invalid"}
         "410":
           $ref: "#/components/responses/EventGone"
-          description: The range reaches into archived orders, or a restore has lost the place.
+          description: The range reaches into archived orders, or a restore has lost the data that the cursor points to.
         "503": {$ref: "#/components/responses/Unavailable"}
         default: {$ref: "#/components/responses/Error"}
 
@@ -2462,7 +2463,7 @@ components:
             `add-pool` and `count`. Required for these actions, and not allowed otherwise. Only
             `adjust` takes a number below 0. One change moves at most 1000000000 units. For an
             unlimited stock, give `add`, `add-pool` or `count` the number 1000000000000, or the text
-            `unlimited` in its place. The store shows that number less the units that are taken.
+            `unlimited` instead. The store shows that number less the units that are taken.
           type: integer
           format: int64
           minimum: -1000000000
@@ -2764,7 +2765,7 @@ components:
         name: {$ref: "#/components/schemas/Name"}
         sold: &soldUnits {description: "The ordered units, also those cancelled later.", type: integer, format: int64, minimum: 0}
         cancelled: &cancelledUnits {description: "The cancelled units, restocked or not.", type: integer, format: int64, minimum: 0}
-        revenue: &revenue {description: The price of the sold units., type: number, minimum: 0, x-money: true}
+        revenue: &revenue {description: The price of the ordered units., type: number, minimum: 0, x-money: true}
         refunded: &refunded
           description: The amounts of the cancellations, whether the shop pays them back or not.
           type: number
@@ -2875,7 +2876,7 @@ components:
         ahead:
           description: |
             At most this many checkouts wait before this one. Present while the checkout waits and
-            has a place. It never grows.
+            has a position in the queue. It never grows.
           type: integer
           format: int64
           minimum: 0
@@ -2964,12 +2965,12 @@ components:
         matter. A text that is no code gets status 404.
       type: string
     Place:
-      description: A pool from which a ticket took units, or its product if it took none.
+      description: A door. It is a pool from which a ticket took units, or the ticket's product if it took none.
       type: string
       minLength: 1
       maxLength: 64
     Places:
-      description: The units that the ticket took of the pool, or 1 at its product.
+      description: The seats that the ticket took of the door's pool, or 1 if the door is its product.
       type: integer
       format: int64
       minimum: 1
@@ -3025,7 +3026,7 @@ components:
       properties:
         at: {$ref: "#/components/schemas/Place"}
         tickets: {type: integer, format: int64, minimum: 0}
-        places: {description: The units that these tickets took of the pool., type: integer, format: int64, minimum: 0}
+        places: {description: The seats that these tickets took of the pool., type: integer, format: int64, minimum: 0}
     FeedEventId: {description: An opaque text for `after` and `Last-Event-ID`., type: string}
     FeedEvent:
       oneOf:
@@ -3344,17 +3345,17 @@ components:
         - `not_open`: the sale opens at `opens_at`.
         - `closed`: the sale has closed.
         - `others_waiting`: checkouts in a queue come first.
-        - `already_waiting`: the customer has a place in this queue.
+        - `already_waiting`: the customer already has a position in this queue.
         - `queue_full`: the store has no room for another waiting checkout.
         - `waiting`: the checkout has not had its turn yet.
         - `in_use`: a product on sale uses the pool that would be retired, or the call-off of the
           pool that would be opened is still running.
         - `replaced`: the `ticket` has a newer code.
         - `cancelled`: the `ticket`, or one of the `units` of a cancellation, is cancelled.
-        - `wrong_place`: the `ticket` is not valid at this place.
-        - `already_admitted`: the `ticket` is admitted at this place, or a cancellation with
+        - `wrong_place`: the `ticket` is not valid at this door.
+        - `already_admitted`: the `ticket` is admitted at this door, or a cancellation with
           `if_unused` would take a ticket that was admitted.
-        - `not_admitted`: the `ticket` has no admission at this place, or not the one that the undo names.
+        - `not_admitted`: the `ticket` has no admission at this door, or not the one that the undo names.
         - `too_much`: the order has only `remaining_amount` left to refund.
         - `already_refunded`: the order has a cancellation with this label in `once`, or a payout
           finds that nothing is owed.

@@ -79,7 +79,7 @@ public final class CatalogRecovery implements ReplicaRecovery.Reconciliation<Cat
         warnings.accept(
             "the catalog lacked the pool "
                 + name
-                + ", which is now closed. Restock it, set its terms, and remove its close");
+                + ", which is now closed. Restock it, enter its sale setup again, and remove its closing time");
       }
     }
     rows.replaceAll((name, row) ->

@@ -80,7 +80,7 @@ class BasketRulesTest {
   }
 
   @Test
-  @DisplayName("A repeated basket gets its first terms again, until one of its holds has ended")
+  @DisplayName("A repeated basket gets its first quotes again, until one of its holds has ended")
   void repeatsItsTerms() {
     var granted =
         new BasketHold.Granted(

@@ -1197,7 +1197,7 @@ class CatalogStateTest {
 
   @Test
   @DisplayName(
-      "If an order contains more than is on hand, the missing pieces are counted as newly stocked")
+      "If an order contains more than is on hand, the missing units are counted as newly stocked")
   void accountsForMoreThanIsOnHand() {
     catalog.apply(products(10));
     catalog.hold(id(1), "Tux", 8);

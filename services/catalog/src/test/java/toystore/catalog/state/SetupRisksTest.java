@@ -62,11 +62,11 @@ class SetupRisksTest {
           add Air unlimited uses=Run:1               | Air    | needs a pool that counts
           set Adult uses=Run:1                       | Adult  | needs a pool that counts
           count Tux unlimited                        | Tux    | needs a pool that counts
-          set Run starts=5000                        | Run    | counts no places
-          set Run door=true                          | Run    | counts no places
-          add-pool Rest unlimited part=Sat           | Rest   | counts no places
+          set Run starts=5000                        | Run    | counts no seats
+          set Run door=true                          | Run    | counts no seats
+          add-pool Rest unlimited part=Sat           | Rest   | counts no seats
           count Run 5                                | Run    | cannot change between
-          count Sat unlimited                        | Sat    | counts no places
+          count Sat unlimited                        | Sat    | counts no seats
           restock Adult 5                            | Adult  | never runs out
           adjust Run -5                              | Run    | never runs out
           """)

@@ -218,7 +218,7 @@ adjust Bar -6                          | 409 has only 5 units
 
   @Test
   @DisplayName(
-      "Terms and their history survive a restart, after which a sale that is over never opens")
+      "A sale setup and its change history survive a restart, after which a sale that is over never opens")
   void restart() {
     List<ProductRow> before = catalog.state.products().all();
     catalog.close();

@@ -143,7 +143,7 @@ class ProductChangesBodyTest {
   }
 
   @Test
-  @DisplayName("A change has terms only if it sets pools, times or a queue")
+  @DisplayName("A change has a sale setup only if it sets pools, times or a queue")
   void termsAreParsed() {
     ProductChanges parsed =
         parse(

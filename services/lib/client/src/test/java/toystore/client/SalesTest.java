@@ -253,7 +253,7 @@ class SalesTest {
   }
 
   @Test
-  @DisplayName("The feed ends if its place is lost or archived, or if the client is closed")
+  @DisplayName("The feed ends if its cursor is lost or archived, or if the client is closed")
   void feedEnds() throws Exception {
     ToyStore store =
         store(

@@ -41,7 +41,7 @@ class EventFileTest {
   }
 
   @Test
-  @DisplayName("A new store gets the pools first, and no terms for a row that has none")
+  @DisplayName("A new store gets the pools first, and no sale setup for a row that has none")
   void readsAnEvent() throws IOException {
     assertThat(
             read(

@@ -60,7 +60,7 @@ public record SocketDirectory(Path path) {
         return Optional.of(
             "security.proxy-sockets: other users may write to "
                 + each
-                + ", so they could take the front end's place; name another directory, or forbid it with chmod go-w");
+                + ", so they could pose as the front end; name another directory, or forbid it with chmod go-w");
       }
     }
     return Optional.empty();

@@ -171,7 +171,7 @@ public final class SaleDemo {
               + now.waiting()
               + " wait; "
               + now.reserved()
-              + " places reserved, "
+              + " seats reserved, "
               + now.sold()
               + " sold");
     }
@@ -280,7 +280,7 @@ public final class SaleDemo {
       TicketLedger.Totals totals = evening.finish();
       long admitted = tickets.admittedAt(SaleCrowd.HALL);
       if (admitted != seats(buyers)) {
-        violations.add(admitted + " people are admitted to " + seats(buyers) + " places");
+        violations.add(admitted + " people are admitted to " + seats(buyers) + " seats");
       }
       return totals;
     }
@@ -310,7 +310,7 @@ public final class SaleDemo {
       violations.add(
           "of "
               + seats(buyers)
-              + " places, buyers have "
+              + " seats, buyers have "
               + hall.sold()
               + ", and the catalog has sold "
               + inCatalog);

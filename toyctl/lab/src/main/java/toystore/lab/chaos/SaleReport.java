@@ -58,7 +58,7 @@ public record SaleReport(
         buyers
             + " buyers, "
             + tickets
-            + " places, "
+            + " seats, "
             + killsMs.size()
             + " kills, "
             + samples.getLast().ms() / 1000
@@ -73,7 +73,7 @@ public record SaleReport(
             + totals.sold()
             + " of "
             + tickets
-            + "; most places for one buyer: "
+            + "; most seats for one buyer: "
             + totals.mostPerCustomer()
             + " (limit "
             + SaleCrowd.LIMIT
@@ -131,7 +131,7 @@ public record SaleReport(
         proof.findings(),
         List.of(
             ReportPage.Section.overTime(
-                "Places",
+                "Seats",
                 "Each dashed line is a kill -9 of the order leader or of the catalog.",
                 samples.stream().map(Sample::ms).toList(),
                 killsMs,

@@ -123,7 +123,7 @@ public final class ExchangeLedger {
     require(
         grows || !forLackOfSeats,
         requested.order(),
-        "an exchange that needs no place got " + reason);
+        "an exchange that needs no further seat got " + reason);
   }
 
   synchronized void recordReads(ReadSequence reads) {

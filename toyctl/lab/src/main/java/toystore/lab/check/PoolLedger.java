@@ -193,7 +193,7 @@ public final class PoolLedger {
             "checkout " + checkout.id() + " had " + visit.ahead + " ahead, and then " + ahead);
       }
       if (ahead != null && System.currentTimeMillis() < periods.get(visit.period).opensAtMs) {
-        violations.add("checkout " + checkout.id() + " has a place before its draw");
+        violations.add("checkout " + checkout.id() + " has a position before its draw");
       }
       visit.ahead = ahead;
     }

@@ -37,7 +37,7 @@ final class QueueOrder {
   void entered(String id, String customer, Map<String, Long> needs, int period) {
     waiters.put(id, new Waiter(id, customer, needs, period));
     if (!customers.add(customer)) {
-      violations.add(customer + " has two places in one queue");
+      violations.add(customer + " has two positions in one queue");
     }
   }
 

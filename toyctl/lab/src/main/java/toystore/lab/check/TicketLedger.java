@@ -168,7 +168,7 @@ public final class TicketLedger {
   }
 
   private static String seatsAt(String at) {
-    return "admitted places at " + at;
+    return "admitted seats at " + at;
   }
 
   /** Returns the number of people who are admitted at the given door, according to the feed. */

@@ -15,11 +15,11 @@ import toystore.toyctl.cli.context.ToyctlCommand;
 @Command(
     name = "sale",
     description = {
-      "Lets buyers queue for a tenth as many places while nodes are killed.",
-      "Three kinds of ticket share the places. Most buyers enter before the opening, and a draw orders them."
+      "Lets buyers queue for a tenth as many seats while nodes are killed.",
+      "Three kinds of ticket share the seats. Most buyers enter before the opening, and a draw decides their positions."
           + " Some pay, some pay late, some have left at their turn, and some are refunded. In the evening, four doors scan"
           + " every ticket, copies, and replaced codes. The command fails unless exactly all"
-          + " places are sold, nobody has more than four, nothing is sold early, the turns follow the draw,"
+          + " seats are sold, nobody has more than four, nothing is sold early, the turns follow the draw,"
           + " and each valid ticket gets in exactly once."
     })
 public final class SaleDemoCommand extends ToyctlCommand {

@@ -157,12 +157,12 @@ class ExchangeLedgerTest {
   }
 
   @Test
-  @DisplayName("A kept place that the queue gets too is found, as is a refusal for want of it")
+  @DisplayName("A kept seat that the queue gets too is found, as is a refusal for want of it")
   void keptPlaceIsLost() {
     ledger.refused(WISH, CHILD, Refusal.Reason.OTHERS_WAITING);
     ledger.told(exchange("10", "10"));
     sell("eve", CHILD, 1, 3, null);
-    assertFound(violations.first(), "needs no place");
+    assertFound(violations.first(), "needs no further seat");
     assertFound(violations.first(), "Premiere is oversold");
   }
 

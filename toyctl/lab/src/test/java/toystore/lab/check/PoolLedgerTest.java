@@ -61,7 +61,7 @@ class PoolLedgerTest {
           a waits 1A, open, a reserved | before the draw
           open, draw 0, draw 0 | a draw without an opening
           draw 0 | a draw without an opening
-          a waits 1A, a2 waits 1A | two places
+          a waits 1A, a2 waits 1A | two positions
           open, draw 0, a waits 1F, b waits 1A, b reserved | b had its turn before checkout a
           open, draw 0, x reserved 1F, a waits 1F, b waits 1A, b reserved |
           open, draw 0, x reserved 1F, a waits 1F, b waits 1A, x expired, b reserved |
@@ -89,7 +89,7 @@ class PoolLedgerTest {
           open, draw 0, a reserved 1F, close, restock, open, draw 0, b reserved 1F |
           open, draw 0, a waits 1A, a ahead 3, a ahead 3, a ahead 0 |
           open, draw 0, a waits 1A, a ahead 3, a ahead 4 | had 3 ahead, and then 4
-          a waits 1A, a ahead 0 | has a place before its draw
+          a waits 1A, a ahead 0 | has a position before its draw
           open, draw 0, acknowledge 1A | order 0 is lost
           """)
   @DisplayName(

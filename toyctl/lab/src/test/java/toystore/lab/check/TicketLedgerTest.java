@@ -93,7 +93,7 @@ class TicketLedgerTest {
     assertThat(
             ledger.wrongSums(List.of(new AdmissionCount("Hall", 1, 1)), List.of(row("Pair", "3"))))
         .containsExactly(
-            "the store counts 1 admitted places at Hall, but the feed has 2",
+            "the store counts 1 admitted seats at Hall, but the feed has 2",
             "the store counts 300 refunded cents of Pair, but the feed has 900");
   }
 

@@ -465,7 +465,7 @@ public final class DrawCheck {
     for (Drawn lot : lots) {
       Entry entry = lot.entry();
       if (entry.draw != null) {
-        violations.add("draw " + draws.size() + " changed the place of " + name(entry));
+        violations.add("draw " + draws.size() + " changed the position of " + name(entry));
       }
       leave(entry);
       entry.draw = draws.size();

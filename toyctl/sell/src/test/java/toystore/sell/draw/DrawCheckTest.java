@@ -57,7 +57,8 @@ class DrawCheckTest {
   }
 
   @Test
-  @DisplayName("The order is: earlier places, the draw, later entries; other pools do not count")
+  @DisplayName(
+      "The sequence is: earlier positions, the draw, later entries; other pools do not count")
   void rightOrderIsFollowed() {
     adults("waiting", "old", "a", "gone", "b");
     event("waiting", "boat", "Boat", 1);
@@ -93,7 +94,7 @@ class DrawCheckTest {
   }
 
   @Test
-  @DisplayName("Turns in the order of entry violate the draw")
+  @DisplayName("Turns in the sequence of entry violate the draw")
   void orderOfEntryIsFound() {
     drawFour();
     adults("reserved", "a", "b", "c", "d");
@@ -182,7 +183,7 @@ class DrawCheckTest {
   }
 
   @Test
-  @DisplayName("A second draw must not change a place")
+  @DisplayName("A second draw must not change a position")
   void secondDrawIsFound() {
     drawFour();
     adults("waiting", "e");
@@ -190,7 +191,7 @@ class DrawCheckTest {
     assertThat(check.report().violations()).isZero();
     draw("Hall", 1);
     assertThat(check.report().verdict()).isEqualTo(Verdict.VIOLATED);
-    assertThat(check.report().findings()).startsWith("draw 3 changed the place of checkout e");
+    assertThat(check.report().findings()).startsWith("draw 3 changed the position of checkout e");
   }
 
   @Test
@@ -265,7 +266,7 @@ class DrawCheckTest {
   }
 
   @Test
-  @DisplayName("An exchange passes nobody, because its buyer has the places already")
+  @DisplayName("An exchange passes nobody, because its buyer has the seats already")
   void exchangeIsNoOutsider() {
     adults("waiting", "a");
     var lines = List.of(new Checkout.Line("Adult", 1, new Price(100), 1L, null));

@@ -280,7 +280,7 @@ class ProxySocketTest {
 
   @ParameterizedTest
   @CsvSource({"proxy, rwxrwxr-x", "proxy, rwxr-xrwx", "., rwxr-xrwx"})
-  @DisplayName("A directory in which another user could take the socket's place is refused")
+  @DisplayName("A directory in which another user could replace the socket is refused")
   void openDirectoryIsRefused(String which, String mode) throws IOException {
     StoreConfig config = settings(ME);
     var _ = config.security().socketDirectory().create();

@@ -18,7 +18,7 @@ import toystore.tests.system.ToyctlProcess;
 class SaleDemoTest {
   @Test
   @DisplayName(
-      "A short sale sells exactly its places, in the order of its draw, and admits each ticket once, while the order leader and the catalog are killed")
+      "A short sale sells exactly its seats, in the sequence of its draw, and admits each ticket once, while the order leader and the catalog are killed")
   void sellsExactlyItsTickets(@TempDir Path directory) {
     Path page = directory.resolve("sale.html");
     JsonNode report =

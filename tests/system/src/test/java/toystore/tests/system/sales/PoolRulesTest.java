@@ -230,7 +230,7 @@ class PoolRulesTest {
   @Test
   @LongSuite.Browsers
   @DisplayName(
-      "A queue refuses at entry what could never have a turn, and gives a customer one place")
+      "A queue refuses at entry what could never have a turn, and gives a customer one position")
   void entryIsChecked() {
     shop.change(
         "add-pool Tent 'quantity':1,'queue':true,'limit':2",

@@ -73,7 +73,7 @@ class ProductImportTest {
       run(store, "buy Seat 4");
       assertThat(store.quantities()).containsEntry("Seat", 0L);
       assertThat(run(store, "product set Seat --uses Barn=13 --allow-oversell").err())
-          .contains("'Seat' needs 13 places of 'Barn'");
+          .contains("'Seat' needs 13 units of 'Barn'");
       assertThat(store.toyctl().run("product", "set", "Seat", "--uses", "none").exitedWith(1).err())
           .contains("'Barn'", "--allow-oversell");
       run(store, "product set Seat --uses Barn --allow-oversell");

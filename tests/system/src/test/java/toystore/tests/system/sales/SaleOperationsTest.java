@@ -171,7 +171,7 @@ class SaleOperationsTest {
 
   @Test
   @DisplayName(
-      "Pools, limits and places survive an archive, heals, a restart and another engine; a restore ends the queue")
+      "Pools, limits and positions survive an archive, heals, a restart and another engine; a restore ends the queue")
   void eventSurvivesEveryTask() throws Exception {
     try (TestStore store = TestStore.startWithShippedProducts("catalog: {replicas: 3}");
         ToyStore client = new ToyStore(List.of(store.frontEnd()), PATIENCE)) {

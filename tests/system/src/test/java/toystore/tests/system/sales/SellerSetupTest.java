@@ -68,7 +68,7 @@ class SellerSetupTest {
     assertThat(store.toyctl().run(season).err()).contains("holds back for guests");
     assertThat(store.toyctl().run("doctor").out()).contains("would accept each set-up");
     says(Stream.concat(Stream.of(season), Stream.of("--allow-oversell")).toArray(String[]::new));
-    assertThat(store.toyctl().run("doctor").out()).contains("'Season' can take the places");
+    assertThat(store.toyctl().run("doctor").out()).contains("'Season' can take the seats");
     store.assertExact();
   }
 

@@ -199,7 +199,7 @@ public final class CheckoutCommand {
             throw new ToyctlException(
                 ExitCode.TIMED_OUT,
                 "checkout",
-                "it is still " + state(checkout) + ", and keeps its place",
+                "it is still " + state(checkout) + ", and keeps its position",
                 "toyctl pool list");
         case RELEASED, EXPIRED ->
             throw new ToyctlException(
@@ -238,7 +238,7 @@ public final class CheckoutCommand {
   @Command(
       name = "release",
       description =
-          "Ends a reservation, so that others can buy its units, or gives up a place in a queue.")
+          "Ends a reservation, so that others can buy its units, or gives up a position in a queue.")
   static final class ReleaseCommand extends WithId {
 
     @Override

@@ -46,13 +46,13 @@ final class DrawCommand extends ToyctlCommand {
   @Option(
       names = "--places",
       description =
-          "List every checkout that has waited, in the recomputed order, with its secret id.")
+          "List every checkout that has waited, in the recomputed sequence, with its secret id.")
   private boolean listsPositions;
 
   @Option(
       names = "--lots",
       description =
-          "List the places in a form that you can publish: each id is replaced by the SHA-256 of SEED:ID.")
+          "List the positions in a form that you can publish: each id is replaced by the SHA-256 of SEED:ID.")
   private boolean listsLots;
 
   @Override
@@ -69,8 +69,8 @@ final class DrawCommand extends ToyctlCommand {
       List<DrawCheck.Lot> lots = check.lots();
       output.rows(DrawCheck.Lot.class, lots, () -> DrawText.ofLots(lots, report));
     } else if (listsPositions) {
-      List<DrawCheck.Place> places = check.positions();
-      output.rows(DrawCheck.Place.class, places, () -> DrawText.ofPositions(places, report));
+      List<DrawCheck.Place> positions = check.positions();
+      output.rows(DrawCheck.Place.class, positions, () -> DrawText.ofPositions(positions, report));
     } else {
       output.data(report, () -> DrawText.of(report));
     }

@@ -14,7 +14,7 @@ import toystore.toyctl.cluster.TextTable;
 final class DrawText {
   private static final String LIMITS =
       """
-      checked: the order of the places, and that nobody passed a basket that certainly fitted
+      checked: the positions in the queue, and that nobody passed a basket that certainly fitted
       not checked: who the buyers are, products that have left the pool, and the choice of the seed
       (whoever controls the store's disks can draw again)
       a missing draw is found only for the pool's present opens_at\
@@ -29,14 +29,14 @@ final class DrawText {
 
   private DrawText() {}
 
-  static String ofPositions(List<DrawCheck.Place> places, DrawCheck.Report report) {
-    TextTable table = new TextTable("PLACE", "CHECKOUT", "DRAW", "OUTCOME");
-    places.forEach(p -> table.row(p.place(), p.checkout(), p.draw(), p.outcome()));
+  static String ofPositions(List<DrawCheck.Place> positions, DrawCheck.Report report) {
+    TextTable table = new TextTable("POSITION", "CHECKOUT", "DRAW", "OUTCOME");
+    positions.forEach(p -> table.row(p.place(), p.checkout(), p.draw(), p.outcome()));
     return table.render() + "\n\n" + of(report);
   }
 
   static String ofLots(List<DrawCheck.Lot> lots, DrawCheck.Report report) {
-    TextTable table = new TextTable("PLACE", "LOT", "DRAW", "OUTCOME");
+    TextTable table = new TextTable("POSITION", "LOT", "DRAW", "OUTCOME");
     lots.forEach(lot -> table.row(lot.place(), lot.lot(), lot.draw(), lot.outcome()));
     return String.join("\n\n", table.render(), HOW_TO_CHECK, of(report));
   }
@@ -81,7 +81,7 @@ final class DrawText {
           "the draw did NOT decide alone: " + entries(report.aheadOfDraw()) + " stood before it:";
       case VIOLATED ->
           "the turns did NOT follow "
-              + (report.draws().isEmpty() ? "the order of entry" : "the draw")
+              + (report.draws().isEmpty() ? "the sequence of entry" : "the draw")
               + " in "
               + Plural.of(report.violations(), "case:", "cases:");
       case UNKNOWN -> "the turns cannot be checked:";
@@ -93,10 +93,10 @@ final class DrawText {
       return drawn == 0 ? "nobody has had a turn" : "the turns followed the draw";
     }
     return drawn == 0
-        ? "the turns followed the order of entry"
+        ? "the turns followed the sequence of entry"
         : Plural.of(drawn, "turn", "turns")
             + " followed the draw; "
             + others
-            + " without a draw followed the order of entry";
+            + " without a draw followed the sequence of entry";
   }
 }

@@ -34,7 +34,7 @@ import toystore.toyctl.cluster.ToyctlException;
 @Command(
     name = "pool",
     description =
-        "Shows and changes pools: stock that products share, such as the places of a hall.",
+        "Shows and changes pools: stock that products share, such as the seats of a hall.",
     synopsisSubcommandLabel =
         "(list | get | add | set | restock | adjust | count | retire | draw | call-off)",
     subcommands = {

@@ -39,11 +39,11 @@ final class GuestSeats {
         boolean isShort = heldBack < guests && guests < evening.stocked();
         if (isShort && (names.contains(share.name()) || names.contains(evening.name()))) {
           warnings.add(
-              "the public can buy places of guests",
+              "the public can buy the guests' seats",
               evening.name(),
               "holds %s back for %s, unless you take %d from '%s'"
                   .formatted(
-                      Plural.of(heldBack, "place", "places"),
+                      Plural.of(heldBack, "seat", "seats"),
                       Plural.of(guests, "guest", "guests"),
                       share.stocked() + guests - evening.stocked(),
                       share.name()));

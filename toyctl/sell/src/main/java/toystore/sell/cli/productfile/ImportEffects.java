@@ -333,14 +333,13 @@ final class ImportEffects {
   }
 
   private static String uses(StoredProduct item) {
-    return item.uses().isEmpty() ? "no places" : UsesText.format(item.uses());
+    return item.uses().isEmpty() ? "nothing from a pool" : UsesText.format(item.uses());
   }
 
   private static String inAll(StoredProduct item) {
-    String noun = item.product().pool() ? "place" : "unit";
     return Unlimited.is(item.total())
-        ? "unlimited " + noun + "s"
-        : Plural.of(item.total(), noun, noun + "s") + " in all";
+        ? "unlimited units"
+        : Plural.of(item.total(), "unit", "units") + " in all";
   }
 
   private static String orNone(long number) {

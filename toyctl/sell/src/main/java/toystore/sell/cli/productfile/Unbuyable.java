@@ -93,7 +93,7 @@ public final class Unbuyable {
     for (PoolUse use : item.uses()) {
       StoredProduct pool = store.get(use.name());
       String needs =
-          "needs " + Plural.of(use.quantity(), "place", "places") + " of '" + use.name() + "', ";
+          "needs " + Plural.of(use.quantity(), "unit", "units") + " of '" + use.name() + "', ";
       if (pool != null && pool.limit() > 0 && use.quantity() > pool.limit()) {
         return needs + "whose limit for a customer is " + pool.limit();
       }

@@ -26,7 +26,7 @@ import toystore.toyctl.cluster.ToyctlException;
 @Command(
     name = "report",
     description = {
-      "Shows the sold and the cancelled units with their money, for each day and product.",
+      "Shows the ordered and the cancelled units with their money, for each day and product.",
       "A cancellation counts on its own day, with the amount that was refunded."
     })
 public final class ReportCommand extends ToyctlCommand {
@@ -138,7 +138,7 @@ public final class ReportCommand extends ToyctlCommand {
    */
   private static String table(List<SalesRow> rows, boolean byDay) {
     int first = byDay ? 0 : 1;
-    String[] header = {"DAY", "NAME", "SOLD", "CANCELLED", "REVENUE", "REFUNDED", "NET"};
+    String[] header = {"DAY", "NAME", "ORDERED", "CANCELLED", "REVENUE", "REFUNDED", "NET"};
     TextTable table = new TextTable(Arrays.copyOfRange(header, first, header.length));
     Optional<SalesRow> total = rows.stream().reduce(ReportCommand::sum);
     for (SalesRow row :

@@ -31,18 +31,18 @@ final class DoorCommands {
 
   private DoorCommands() {}
 
-  /** {@code toyctl ticket admit CODE --at PLACE} */
+  /** {@code toyctl ticket admit CODE --at DOOR} */
   @Command(
       name = "admit",
       description = {
-        "Lets the holder of a ticket in, once at each place.",
+        "Lets the holder of a ticket in, once at each door.",
         "If the ticket is refused, the command says why and exits with 1."
       })
   static final class AdmitCommand extends ToyctlCommand {
     @Parameters(paramLabel = "CODE", description = TicketCommand.CODE)
     private String code = "";
 
-    @Option(names = "--at", required = true, paramLabel = "PLACE", description = DOOR_HELP)
+    @Option(names = "--at", required = true, paramLabel = "DOOR", description = DOOR_HELP)
     private String at = "";
 
     @Option(
@@ -83,16 +83,17 @@ final class DoorCommands {
                   ticket.name(),
                   undo ? "admission undone" : "admitted",
                   door,
-                  Plural.of(requireNonNullElse(ticket.places(), 1), "place", "places")));
+                  Plural.of(requireNonNullElse(ticket.places(), 1), "seat", "seats")));
     }
   }
 
-  /** {@code toyctl ticket count --at PLACE} */
+  /** {@code toyctl ticket count --at DOOR} */
   @Command(
       name = "count",
-      description = "Shows how many tickets are admitted at a place now, and their places.")
+      description =
+          "Shows how many tickets are admitted at a door now, and how many seats they take.")
   static final class CountCommand extends ToyctlCommand {
-    @Option(names = "--at", required = true, paramLabel = "PLACE", description = DOOR_HELP)
+    @Option(names = "--at", required = true, paramLabel = "DOOR", description = DOOR_HELP)
     private String at = "";
 
     @Mixin private final WatchOption watch = new WatchOption();
@@ -105,7 +106,7 @@ final class DoorCommands {
     private int show() throws InterruptedException {
       AdmissionCount count = withStore(TicketCommand.WHAT, null, this::read);
       TextTable table =
-          new TextTable("AT", "TICKETS", "PLACES").row(count.at(), count.tickets(), count.places());
+          new TextTable("AT", "TICKETS", "SEATS").row(count.at(), count.tickets(), count.places());
       output.data(count, table::render);
       return ExitCode.OK;
     }

@@ -266,7 +266,7 @@ class PoolCommandsTest {
             null);
     assertThat(run(command).err())
         .contains(
-            "nobody can buy", "'Adult' needs 7 places of 'Hall', whose limit for a customer is 6");
+            "nobody can buy", "'Adult' needs 7 units of 'Hall', whose limit for a customer is 6");
   }
 
   @Test
@@ -280,7 +280,7 @@ class PoolCommandsTest {
   }
 
   @Test
-  @DisplayName("A pool that sells out as it opens is not taken for one without places")
+  @DisplayName("A pool that sells out as it opens is not taken for one without units")
   void laggingSalesCauseNoWarning() throws IOException {
     lagging.add(
         new Pool(
@@ -385,7 +385,7 @@ class PoolCommandsTest {
     event("waiting", "late");
     event("reserved", "late");
     assertThat(run("pool draw Hall").out())
-        .endsWith("1 turn followed the draw; 1 without a draw followed the order of entry\n");
+        .endsWith("1 turn followed the draw; 1 without a draw followed the sequence of entry\n");
   }
 
   @Test

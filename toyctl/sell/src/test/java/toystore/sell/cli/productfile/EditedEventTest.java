@@ -35,7 +35,7 @@ import toystore.toyctl.cli.FakeServer;
 import toystore.toyctl.cli.FakeServer.Reply;
 import toystore.toyctl.cluster.ExitCode;
 
-/** Imports into a fake store that has sold 8 of the 10 places of Barn, and 8 of 500 seats. */
+/** Imports into a fake store that has sold 8 of the 10 units of Barn, and 8 of 500 seats. */
 class EditedEventTest {
   private static final String HEADER =
       "name,is_pool,price,quantity,uses,opens_at,closes_at,limit,queue\n";
@@ -209,8 +209,7 @@ class EditedEventTest {
   }
 
   @Test
-  @DisplayName(
-      "A larger hall gets the file's places in all, by the option that the import suggests")
+  @DisplayName("A larger hall gets the file's units in all, by the option that the import suggests")
   void largerHall() throws IOException {
     String rows = "Barn,yes,,12/Seat,no,20,500,Barn";
     assertThat(imports(rows, "").err())
@@ -218,12 +217,12 @@ class EditedEventTest {
         .doesNotContain("--set-quantities");
 
     assertThat(imports(rows, "--set-totals").out())
-        .contains("'Barn' gets 12 places in all (so far 10): 8 sold, 4 free");
+        .contains("'Barn' gets 12 units in all (so far 10): 8 sold, 4 free");
     assertThat(sent).containsExactly("restock Barn 2");
   }
 
   @Test
-  @DisplayName("A hall that is smaller than its sales loses only its free places, with a warning")
+  @DisplayName("A hall that is smaller than its sales loses only its free units, with a warning")
   void smallerHall() throws IOException {
     assertThat(imports("Barn,yes,,5/Seat,no,20,500", "--set-totals").err())
         .contains("'Barn' has 8 sold or reserved, but the file has 5");
@@ -232,13 +231,13 @@ class EditedEventTest {
 
   @ParameterizedTest
   @DisplayName(
-      "A smaller hall is refused without an option, also if it has room for the free places")
+      "A smaller hall is refused without an option, also if it has room for the free units")
   @ValueSource(ints = {0, 1, 2, 5, 9})
-  void smallerHallNeedsAnOption(int places) throws IOException {
-    String rows = "Barn,yes,,%d,,2020-06-01T10:00Z,,,yes/Seat,no,22,500,Barn".formatted(places);
+  void smallerHallNeedsAnOption(int units) throws IOException {
+    String rows = "Barn,yes,,%d,,2020-06-01T10:00Z,,,yes/Seat,no,22,500,Barn".formatted(units);
     assertRefused(
         imports(rows, ""),
-        "'Barn' has 10 in all, 8 of them sold, but the file has only " + places,
+        "'Barn' has 10 in all, 8 of them sold, but the file has only " + units,
         "--keep-quantities",
         "--set-totals --dry-run");
 
@@ -271,8 +270,8 @@ class EditedEventTest {
       quoteCharacter = '"',
       textBlock =
           """
-          Barn,yes,,12                      | --set-quantities | 'Barn' would have 20 places in all
-          Barn,yes,,1                       | --set-quantities | 'Barn' would have 9 places in all
+          Barn,yes,,12                      | --set-quantities | 'Barn' would have 20 units in all
+          Barn,yes,,1                       | --set-quantities | 'Barn' would have 9 units in all
           Seat,no,20,500                    | --set-quantities | 'Seat' would have 508 units in all
           Loft,yes,,12/Seat,no,20,500,Loft  | ""               | 'Loft', which does not count the 8
           Seat,no,20,500,none               | ""               | it would leave the pool 'Barn'
@@ -403,7 +402,7 @@ class EditedEventTest {
       quoteCharacter = '"',
       textBlock =
           """
-          Loft,yes,,30                     | 'Loft' gets 30 places in all
+          Loft,yes,,30                     | 'Loft' gets 30 units in all
           Loft,yes,,30,,2098-06-01T10:00Z  | 'Loft' opens at 2098
           Barn,yes,,10,,,2099-06-01T10:00Z | 'Barn' is open and closes at 2099
           Barn,yes,,10,,,2021-06-01T10:00Z | 'Barn' closes at once, and its waiting checkouts expire
@@ -422,8 +421,8 @@ class EditedEventTest {
       quoteCharacter = '"',
       textBlock =
           """
-          Loft,yes,,30,,,,3/Box,no,9,5,Loft=4  | needs 4 places of 'Loft', whose limit for a customer is 3
-          Loft,yes,,3/Box,no,9,5,Loft=4        | needs 4 places of 'Loft', which has 3 in all
+          Loft,yes,,30,,,,3/Box,no,9,5,Loft=4  | needs 4 units of 'Loft', whose limit for a customer is 3
+          Loft,yes,,3/Box,no,9,5,Loft=4        | needs 4 units of 'Loft', which has 3 in all
           Loft,yes,,3/Box,no,9,0,Loft          | has no units of its own
           Loft,yes,,3,,,2098-06-01T10:00Z/Box,no,9,5,Loft,2099-06-01T10:00Z            | cannot open before 2099
           Loft,yes,,3,,2099-06-01T10:00Z/Box,no,9,5,Loft,,2098-06-01T10:00Z            | cannot open before 2099
@@ -437,10 +436,10 @@ class EditedEventTest {
 
   @Test
   @DisplayName(
-      "A quantity that equals the free places changes nothing, and the import says what stays")
-  void freePlacesAreNoTotal() throws IOException {
+      "A quantity that equals the free units changes nothing, and the import says what stays")
+  void freeUnitsAreNoTotal() throws IOException {
     assertThat(imports("Barn,yes,,2", "--set-quantities").out())
-        .contains("'Barn' keeps 10 places in all, 8 of them sold");
+        .contains("'Barn' keeps 10 units in all, 8 of them sold");
     assertThat(sent).isEmpty();
   }
 
@@ -459,6 +458,6 @@ class EditedEventTest {
     assertThat(Unbuyable.inNewStore(ProductCsv.read(file, UTC), UTC))
         .singleElement()
         .asString()
-        .endsWith("'Box' needs 4 places of 'Loft', which has 3 in all");
+        .endsWith("'Box' needs 4 units of 'Loft', which has 3 in all");
   }
 }

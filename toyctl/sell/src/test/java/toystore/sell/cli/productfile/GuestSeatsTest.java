@@ -63,7 +63,7 @@ class GuestSeatsTest {
   }
 
   @Test
-  @DisplayName("A share of any name is the public's only if it leaves exactly the guests' places")
+  @DisplayName("A share of any name is the public's only if it leaves exactly the guests' seats")
   void balconyIsNotThePublicsShare() {
     pool("Friday", 30, null, null);
     pool("Balcony", 10, null, "Friday");
@@ -81,7 +81,7 @@ class GuestSeatsTest {
     pool("Friday, public", 25, null, "Friday");
     product("Guest", 0, FRIDAY);
     assertThat(warnings("Friday"))
-        .contains("holds 2 places back for 5 guests, unless you take 3 from 'Friday, public'");
+        .contains("holds 2 seats back for 5 guests, unless you take 3 from 'Friday, public'");
     pool("Friday", 5, null, null);
     pool("Friday, public", 3, null, "Friday");
     assertThat(warnings("Friday")).isEmpty();

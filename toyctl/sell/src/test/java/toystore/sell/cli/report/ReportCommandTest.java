@@ -72,7 +72,7 @@ class ReportCommandTest {
                 .replaceAll(" +", " ")
                 .lines())
         .containsExactly(
-            "DAY NAME SOLD CANCELLED REVENUE REFUNDED NET",
+            "DAY NAME ORDERED CANCELLED REVENUE REFUNDED NET",
             "2027-01-08 =Tux 3 1 99999999999999999.90 0.00 99999999999999999.90",
             "2027-01-09 Fox 3 1 1.00 2.50 -1.50",
             " (total) 6 2 100000000000000000.90 2.50 99999999999999998.40",

@@ -155,11 +155,11 @@ class TicketCommandsTest {
   }
 
   @Test
-  @DisplayName("An admission and its undo send the code, the place and the key")
+  @DisplayName("An admission and its undo send the code, the door and the key")
   void admitsAndUndoes() throws IOException {
     CliHarness.Result in = run("ticket admit q-r --at Friday --key k", _ -> Reply.data(ADMITTED));
 
-    assertThat(in.out()).isEqualTo("ticket 2 of order 41 (Family): admitted at Friday, 4 places\n");
+    assertThat(in.out()).isEqualTo("ticket 2 of order 41 (Family): admitted at Friday, 4 seats\n");
     assertThat(in.err()).isEmpty();
     assertThat(sent.getFirst().headers()).containsEntry(ApiPaths.IDEMPOTENCY_KEY, "k");
     assertThat(sent.getFirst().text())
@@ -258,8 +258,8 @@ class TicketCommandsTest {
   }
 
   @Test
-  @DisplayName("The count of a mistyped place is an error, and that of an empty hall is zero")
-  void countKnowsThePlaces() throws IOException {
+  @DisplayName("The count of a mistyped door is an error, and that of an empty hall is zero")
+  void countKnowsTheDoors() throws IOException {
     FakeServer.Handler store =
         request ->
             switch (request.path()) {

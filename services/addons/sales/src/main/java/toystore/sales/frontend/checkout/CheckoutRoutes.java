@@ -86,7 +86,7 @@ public record CheckoutRoutes(
     }
     if (!body.has("customer")) {
       throw ApiException.badRequest(
-          "wait needs a customer, because each customer has one place in a queue");
+          "wait needs a customer, because each customer has only one position in a queue");
     }
     if (body.isSet("confirm")) {
       throw ApiException.badRequest(

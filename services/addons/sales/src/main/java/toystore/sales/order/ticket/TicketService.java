@@ -118,7 +118,7 @@ public final class TicketService {
     if (scan == null || scan.undo()) {
       return step;
     }
-    List<PoolUse> places =
+    List<PoolUse> ticketDoors =
         Door.doorsOfTicket(product(found.order()), found.uses(), doors.current());
     return new TicketStep(
         step.key(),
@@ -126,7 +126,11 @@ public final class TicketService {
         step.quantity(),
         step.unit(),
         new TicketStep.Scan(
-            scan.replacements(), scan.at(), UsesChange.unitsOfPool(places, scan.at()), false, null),
+            scan.replacements(),
+            scan.at(),
+            UsesChange.unitsOfPool(ticketDoors, scan.at()),
+            false,
+            null),
         step.by(),
         null);
   }
@@ -233,11 +237,11 @@ public final class TicketService {
       LoggedOrder order,
       TicketState ticket,
       TicketCodes codes,
-      @Nullable Integer places) {
+      @Nullable Integer seats) {
     TicketCode code =
         request instanceof TicketRequest.Scan scan
             ? scan.code()
             : codes.current(order, request.unit(), ticket);
-    return ticket.view(code, order, places);
+    return ticket.view(code, order, seats);
   }
 }

@@ -189,7 +189,7 @@ class CheckoutRoutesTest {
 
   @Test
   @DisplayName(
-      "A cancellation has terms only if it has a new field, and money alone returns no units")
+      "A cancellation has refund details only if it has a new field, and money alone returns no units")
   void cancellationHasTerms() throws Exception {
     String path = "/orders/7/cancellations";
     String all =

@@ -25,7 +25,7 @@ import toystore.pages.stream.StreamTestData;
 import toystore.tests.support.http.EventReader;
 
 /**
- * The feed over a real connection. Its replica has nothing to show between the places a and b, nor
+ * The feed over a real connection. Its replica has nothing to show between the cursors a and b, nor
  * from 0 over 1000 to b.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -56,7 +56,7 @@ class FeedRoutesTest {
     return switch (after.charAt(0)) {
       case 'a' -> reply(200, "{\"data\":[],\"next\":\"b\"}".getBytes(UTF_8));
       case 'b' -> reply(200, ("{\"data\":[" + EVENT + "],\"next\":\"c\"}").getBytes(UTF_8));
-      default -> error(410, "this place is archived", null);
+      default -> error(410, "this cursor is archived", null);
     };
   }
 
@@ -67,8 +67,8 @@ class FeedRoutesTest {
   }
 
   @Test
-  @DisplayName("A page passes over places without events, and links to the next page")
-  void pageSkipsEmptyPlaces() throws Exception {
+  @DisplayName("A page passes over positions without events, and links to the next page")
+  void pageSkipsEmptyPositions() throws Exception {
     HttpResponse<String> page = server.get("/events?after=a", "X-Forwarded-Prefix", "/shop");
 
     assertThat(page.body()).isEqualTo("{\"data\":[" + EVENT + "]}");
@@ -76,7 +76,8 @@ class FeedRoutesTest {
   }
 
   @Test
-  @DisplayName("A stream resumes at its client's place, and ends when its next place is archived")
+  @DisplayName(
+      "A stream resumes at its client's cursor, and ends when its next position is archived")
   void streamResumesAndEnds() throws Exception {
     try (EventReader stream = server.open("/streams/events?after=z", "Last-Event-ID", "a")) {
       assertThat(stream.next())
@@ -92,7 +93,7 @@ class FeedRoutesTest {
   @Test
   @Timeout(60)
   @DisplayName("A stream pauses only at the end of the feed, not after each page without events")
-  void streamPassesEmptyPlaces() throws Exception {
+  void streamPassesEmptyPositions() throws Exception {
     try (EventReader stream = server.open("/streams/events?after=0")) {
       assertThat(stream.next()).isNotNull().returns("c", EventReader.Event::id);
     }

@@ -240,7 +240,8 @@ class CallOffServiceTest {
   }
 
   @Test
-  @DisplayName("Callers that share no memory refund each order once, and on the same terms")
+  @DisplayName(
+      "Callers that share no memory refund each order once, and with the same refund details")
   void concurrentCallers() throws Exception {
     for (int i = 0; i < 400; i++) {
       season.sell("Pass", 3, 10_000);
@@ -260,7 +261,7 @@ class CallOffServiceTest {
   }
 
   @Test
-  @DisplayName("It continues a call-off of release 1.2.0, and warns of other terms")
+  @DisplayName("It continues a call-off of release 1.2.0, and warns of other refund details")
   void continuesReleased() throws Exception {
     assertThat(PoolCalledOff.label("Friday")).isEqualTo(RELEASED_LABEL);
     season.refund(1, 0, 3_000, PoolCalledOff.label("Fri"));

@@ -337,7 +337,7 @@ class JournalReplicaTest {
 
   @Test
   @DisplayName(
-      "A replica that catches up from any entry has the same places in a queue, also after a restart")
+      "A replica that catches up from any entry has the same positions in a queue, also after a restart")
   void catchUpKeepsPlaces() throws IOException {
     OrderLog leader = leader();
     List<CheckoutRow> waiting = playEvent(leader);

@@ -96,7 +96,7 @@ class ExchangeBehindQueueTest {
   }
 
   @Test
-  @DisplayName("An exchange does not take the last place of another evening from a buyer who waits")
+  @DisplayName("An exchange does not take the last seat of another evening from a buyer who waits")
   void lastPlaceOfAnotherEvening() throws Exception {
     waitFor("bob", "Sunday ticket", 1);
     long records = log.state().journal().count();
@@ -108,7 +108,7 @@ class ExchangeBehindQueueTest {
   }
 
   @Test
-  @DisplayName("A further place is refused like a checkout, also if there are many or none")
+  @DisplayName("A further seat is refused like a checkout, also if there are many or none")
   void furtherPlaceIsLikeACheckout() throws Exception {
     waitFor("bob", "Sunday ticket", 1);
 
@@ -195,7 +195,7 @@ class ExchangeBehindQueueTest {
   }
 
   @Test
-  @DisplayName("A leader that has not read the pools yet gives a returned place to the queue")
+  @DisplayName("A leader that has not read the pools yet gives a returned seat to the queue")
   void newLeader() throws Exception {
     catalog.hall.pace = 0;
     waitFor("bob", "Sunday ticket", 2);

@@ -86,7 +86,7 @@ class ExchangeInQueueTest {
   }
 
   @Test
-  @DisplayName("Kept places pass the queue and the limit, and a repetition gets the same answer")
+  @DisplayName("Kept seats pass the queue and the limit, and a repetition gets the same answer")
   void keptPlacesNeverReachTheQueue() throws Exception {
     CheckoutRequest exchange = exchange(4, "Family", -100L, "cash");
 
@@ -108,7 +108,7 @@ class ExchangeInQueueTest {
   }
 
   @Test
-  @DisplayName("A place that is given back goes to the queue, whose checkout keeps its label")
+  @DisplayName("A seat that is given back goes to the queue, whose checkout keeps its label")
   void otherPlacesGoBackOnSale() throws Exception {
     done(exchange(2, "Adult", null, "cash"));
 

@@ -44,7 +44,7 @@ class PoolQueueTest {
   }
 
   @Test
-  @DisplayName("Entries, draws and departures in any sequence give the places of a plain list")
+  @DisplayName("Entries, draws and departures in any sequence give the positions of a plain list")
   void equalsAList() {
     long seed = Seeds.printed();
     Random random = new Random(seed);

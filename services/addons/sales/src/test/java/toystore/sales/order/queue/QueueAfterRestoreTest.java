@@ -45,7 +45,7 @@ class QueueAfterRestoreTest {
 
   /** Among all steps, few histories reach an exchange while somebody waits. */
   @Test
-  @DisplayName("An exchange keeps its place in the hall, and takes no further one from the queue")
+  @DisplayName("An exchange keeps its seat in the hall, and takes no further one from the queue")
   void exchangesFollowTheModel(@TempDir Path directory) throws IOException {
     List<Step> steps =
         List.of(

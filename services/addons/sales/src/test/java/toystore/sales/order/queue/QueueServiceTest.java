@@ -196,7 +196,7 @@ class QueueServiceTest {
 
   @Test
   @DisplayName(
-      "Turns follow the draw, then the order of entry, then the next draw, over several rounds")
+      "Turns follow the draw, then the sequence of entry, then the next draw, over several rounds")
   void turnsFollowTheDraws() throws Exception {
     catalog.hall.onHand = 0;
     catalog.hall.opensAtMs = 5L;
@@ -360,7 +360,7 @@ class QueueServiceTest {
   }
 
   @Test
-  @DisplayName("A turn shows that a restarted leader of 1.1.0 has given places without a draw")
+  @DisplayName("A turn shows that a restarted leader of 1.1.0 has given positions without a draw")
   void turnShowsThatNobodyAwaitsADraw() throws Exception {
     List<CheckoutRow> joined = joinADraw();
     var held =
@@ -509,7 +509,7 @@ class QueueServiceTest {
 
   @Test
   @DisplayName(
-      "Entry is refused for a later product, a second place, a limit, a total, a foreign line and a close")
+      "Entry is refused for a later product, a second position, a limit, a total, a foreign line and a close")
   void refusalsAtEntry() throws Exception {
     catalog.hall.opensAtMs = 5L;
     catalog.hall.limit = 4;
@@ -681,7 +681,7 @@ class QueueServiceTest {
   @ParameterizedTest
   @ValueSource(strings = {"checkouts", "queues", "baskets"})
   @DisplayName(
-      "The last place within each bound is given, and a queue full of baskets leaves room for others")
+      "The last position within each bound is given, and a queue full of baskets leaves room for others")
   void boundsOfTheQueues(String bound) throws Exception {
     catalog.hall.opensAtMs = 5L;
     long places =

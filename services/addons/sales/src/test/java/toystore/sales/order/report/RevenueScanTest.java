@@ -195,7 +195,7 @@ class RevenueScanTest {
   }
 
   @Test
-  @DisplayName("A page continues a place of this log, and begins again after any other")
+  @DisplayName("A page continues from a cursor of this log, and begins again after any other")
   void placesAreChecked() {
     SalesQuery query = query("day", "1970-01-02", null, "UTC");
     buy(1, "Tux", 1, 1);

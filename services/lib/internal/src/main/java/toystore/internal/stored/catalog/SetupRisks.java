@@ -153,7 +153,7 @@ public final class SetupRisks {
         ? List.of(
             Risk.neverAccepted(
                 pool.name(),
-                "is unlimited and counts no places, so it cannot have starts_at, part_of or a door"))
+                "is unlimited and counts no seats, so it cannot have starts_at, part_of or a door"))
         : List.of();
   }
 
@@ -177,7 +177,7 @@ public final class SetupRisks {
         risks.add(
             Risk.neverAccepted(
                 name,
-                "uses the share '%s' without as many places of its evening, so the evening could oversell; it must also use '%s=%d'"
+                "uses the share '%s' without as many seats of its evening, so the evening could oversell; it must also use '%s=%d'"
                     .formatted(pool.name(), evening, unitsOfPool)));
       }
       if (hasEvening && door(pool) == Door.FOR_ALL && pool.saleSetup().described().door() == null) {
@@ -196,7 +196,7 @@ public final class SetupRisks {
           risks.add(
               Risk.needsConsent(
                   name,
-                  "can take the places that '%s' holds back for guests, unless it also uses '%s=%d'"
+                  "can take the seats that '%s' holds back for guests, unless it also uses '%s=%d'"
                       .formatted(pool.name(), share.name(), unitsOfPool)));
         }
       }
