@@ -106,7 +106,7 @@ enum PlantedBug {
               "credit.in(link, paidBy));\n    writer.append(last);",
               "credit.in(link, paidBy));")
           .and("sales/order/checkout/ExchangeRules.java", "count() + 1", "count()")
-          .and("sales/order/checkout/ExchangeRules.java", "book.exchangedBy(swap)", "old")),
+          .and("sales/order/checkout/ExchangeRules.java", "book.exchangedBy(exchange)", "old")),
 
   /** An exchange does not confirm its checkout. */
   NO_NEW_TICKETS(
