@@ -16,7 +16,7 @@ enum PlantedBug {
           // The scrub would halt the node before a client notices the bug.
           .and(
               "order/log/table/OrderVerification.java",
-              "!orderIds.leadsTo(connection, row)",
+              "!orderIds.isFirstMatch(connection, row)",
               "false")),
 
   /** A late log entry can still use a hold whose stock was released. */
