@@ -214,7 +214,7 @@ tests:
       - eval_time: 4m
         alertname: SlowPurchases
         exp_alerts: []
-  - name: SlowPurchases does not fire for one slow moment
+  - name: SlowPurchases does not fire for one short slowdown
     interval: 2s
     input_series:
       - series: 'toystore_purchase_seconds_bucket{job="toystore", le="1.0"}'
@@ -505,7 +505,7 @@ tests:
             exp_annotations:
               help: "Run toyctl status: the units return when the order leader reaches a catalog leader"
               summary: "The units of an expired checkout are not back after 50s"
-  - name: BackupBehind fires if the follower has stopped
+  - name: BackupBehind fires if the continuous backup has stopped
     interval: 1m
     input_series:
       - series: 'toystore_backup_age_seconds{job="toystore", node="order-1"}'
@@ -518,7 +518,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: toystore}
             exp_annotations:
-              help: "toyctl status says why. If it gives no reason, the follower does not run, or its disk hangs"
+              help: "toyctl status says why. If it gives no reason, the continuous backup does not run, or its disk hangs"
               summary: "The continuous backup is more than a minute late"
   - name: BackupBehind does not fire for daily backups alone
     interval: 1m

@@ -64,7 +64,7 @@ groups:
           help: "If toyctl status says busy, nothing has failed; more front ends can take more buyers"
 
       # Each step of a checkout counts by itself, so that many fast requests hide no slow confirms.
-      # One slow moment stays in the range for 3 minutes, and must not be enough.
+      # One short slowdown stays in the range for 3 minutes, and must not be enough.
       - alert: SlowPurchases
         expr: >-
           histogram_quantile(0.99, sum by (job, le, step) (rate(toystore_purchase_seconds_bucket[3m])
@@ -193,14 +193,14 @@ groups:
           summary: "No good backup of the last 26 hours is known"
           help: "toyctl status shows the last good backup, and why a later one has failed"
 
-      # The interval is infinite on a host without a follower.
+      # The interval is infinite on a host without a continuous backup.
       - alert: BackupBehind
         expr: min by (job) (toystore_backup_age_seconds) > min by (job) (toystore_backup_interval_seconds) + 60
         for: 1m
         labels: {severity: warning}
         annotations:
           summary: "The continuous backup is more than a minute late"
-          help: "toyctl status says why. If it gives no reason, the follower does not run, or its disk hangs"
+          help: "toyctl status says why. If it gives no reason, the continuous backup does not run, or its disk hangs"
 
       - alert: BackupCheckFailed
         expr: max by (job) (toystore_backup_check_failed) == 1

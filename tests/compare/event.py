@@ -31,7 +31,7 @@ from load import HTTP, Measurement, wrk, wrk_list
 from processes import CompareError, interrupt_once, progress, started, wait_until
 from store import PLENTY, PRODUCTS, Store
 
-PLACES = 1_000
+SEATS = 1_000
 CONNECTIONS = 64
 ROUNDS = 10
 SECONDS = 3
@@ -58,12 +58,12 @@ def change(store: Store, *changes: dict[str, object]) -> None:
         call(store, "/product-changes", {"user": "event.py", "changes": changes[first:first + 100]})
 
 
-def product(name: str, pool: str | None = None, places: int = 1) -> dict[str, object]:
+def product(name: str, pool: str | None = None, seats: int = 1) -> dict[str, object]:
     return {"action": "add", "name": name, "price": 10, "quantity": PLENTY, "restock": "never",
-            **({"uses": [{"name": pool, "quantity": places}]} if pool else {})}
+            **({"uses": [{"name": pool, "quantity": seats}]} if pool else {})}
 
 
-def places(store: Store) -> dict[str, int]:
+def positions(store: Store) -> dict[str, int]:
     """Returns the number of checkouts before each waiting one."""
     found: dict[str, int] = {}
     after = ""
@@ -96,7 +96,7 @@ def opening(store: Store) -> None:
             time.sleep(max(0, opens - time.time()))
             wait_until("the first turn", lambda: call(store, "/pools/Hall")["reserved"] > 0)
             print(f"the first turn: {time.time() - opens:.1f} s after the opening")
-            wait_until("the last turn", lambda: call(store, "/pools/Hall")["reserved"] == PLACES)
+            wait_until("the last turn", lambda: call(store, "/pools/Hall")["reserved"] == SEATS)
             print(f"the last turn: {time.time() - opens:.1f} s after the opening")
             time.sleep(2)
         finally:
@@ -112,7 +112,7 @@ def cores(store: Store) -> float:
 
 def crowd(work: pathlib.Path, count: int = 200_000) -> None:
     with started(Store(work)) as store:
-        change(store, {"action": "add-pool", "name": "Hall", "quantity": PLACES, "limit": 6,
+        change(store, {"action": "add-pool", "name": "Hall", "quantity": SEATS, "limit": 6,
                        "queue": True, "opens_at": "9999-01-01T00:00:00Z"},
                product("Pair", "Hall", 2), product("Family", "Hall", 4),
                product("Group", "Hall", 6))
@@ -124,9 +124,9 @@ def crowd(work: pathlib.Path, count: int = 200_000) -> None:
             entered += done.done
         print(f"{entered:,} checkouts have entered in {time.monotonic() - began:.0f} s")
         opening(store)
-        before = places(store)
+        before = positions(store)
         if sorted(before.values()) != list(range(len(before))):
-            raise CompareError("the places have gaps or repetitions")
+            raise CompareError("the positions have gaps or repetitions")
         without = cores(store)
         change(store, {"action": "restock", "name": "Hall", "quantity": 1})
         print(f"cores in use: {without:.2f} without a free unit, "
@@ -135,9 +135,9 @@ def crowd(work: pathlib.Path, count: int = 200_000) -> None:
         began = time.monotonic()
         store.up("--wait-timeout=300")
         print(f"up: {time.monotonic() - began:.0f} s")
-        if places(store) != before:
-            raise CompareError("the places have changed")
-        print(f"all {len(before):,} places are as before")
+        if positions(store) != before:
+            raise CompareError("the positions have changed")
+        print(f"all {len(before):,} positions are as before")
 
 
 def compare(loads: dict[str, Callable[[int], Any]], ratios: list[tuple[str, str]],

@@ -1,15 +1,15 @@
 #!/usr/bin/env python3
 """Measures `backup follow` beside the store of `config init --one-server`.
 
-The store is filled to each size in turn, and a follower with an empty directory makes its backup.
+The store is filled to each size in turn, and a continuous backup starts in an empty directory.
 
 - Behind: the store sells 500 purchases a second. Every 20 ms, the script reads since when the copy
   may lack something. That is what a lost disk would cost at this instant.
-- Purchases: 64 connections buy, in alternating pairs with a running and a paused follower. The
-  follower catches up between the runs.
-- Memory: the follower's peak resident set, from its start on.
-- Restore: a follower with --every 10ms writes the pieces. Their last moment and a plain backup of
-  the same data are restored in alternating pairs.
+- Purchases: 64 connections buy, in alternating pairs with the continuous backup running and paused.
+  It catches up between the runs.
+- Memory: the continuous backup's peak resident set, from its start on.
+- Restore: a continuous backup with --every 10ms writes the increments. Their last restore point and
+  a full backup of the same data are restored in alternating pairs.
 
 The script needs wrk. It prints each figure when it has it.
 """
@@ -50,11 +50,11 @@ class FollowedStore(OneServerStore):
         began = time.time()
         while self.saved_at() < began:
             if time.time() > began + CATCH_UP_LIMIT_S:
-                raise CompareError("the follower does not catch up")
+                raise CompareError("the continuous backup does not catch up")
             time.sleep(0.05)
 
     @contextlib.contextmanager
-    def follower(self, every: str) -> Iterator["subprocess.Popen[bytes]"]:
+    def continuous_backup(self, every: str) -> Iterator["subprocess.Popen[bytes]"]:
         process = subprocess.Popen([self.launcher, "--data", self.data, "-q", "backup", "follow",
                                     "--dir", self.backups, "--every", every])
         try:
@@ -85,7 +85,7 @@ def behind(store: FollowedStore, seconds: int) -> str:
     return f"p99 {statistics.quantiles(samples, n=100)[98]:.2f} s, at most {max(samples):.2f} s"
 
 
-def purchases(store: FollowedStore, follower: "subprocess.Popen[bytes]",
+def purchases(store: FollowedStore, process: "subprocess.Popen[bytes]",
               plan: argparse.Namespace) -> str:
     ratios = []
     for number in range(plan.pairs):
@@ -93,9 +93,9 @@ def purchases(store: FollowedStore, follower: "subprocess.Popen[bytes]",
         for follows in in_turn((True, False), number):
             store.await_copy()
             usage.rest()
-            follower.send_signal(signal.SIGCONT if follows else signal.SIGSTOP)
+            process.send_signal(signal.SIGCONT if follows else signal.SIGSTOP)
             rates[follows] = store.measure("purchase", 64, plan.seconds).per_second
-            follower.send_signal(signal.SIGCONT)
+            process.send_signal(signal.SIGCONT)
         progress(f"with {rates[True]:.0f}, without {rates[False]:.0f} purchases a second")
         ratios.append(rates[True] / rates[False])
     store.await_copy()
@@ -106,9 +106,9 @@ def peak_mb(pid: int) -> float:
     return int(pathlib.Path(f"/proc/{pid}/status").read_text().split("VmHWM:")[1].split()[0]) / 1024
 
 
-def restores(store: FollowedStore, pieces: int) -> str:
-    with store.follower("10ms"):
-        while sum(1 for _ in store.backups.glob("*/pieces/*/*")) < pieces:
+def restores(store: FollowedStore, increments: int) -> str:
+    with store.continuous_backup("10ms"):
+        while sum(1 for _ in store.backups.glob("*/pieces/*/*")) < increments:
             store.sell(200, 20)
         store.await_copy()
     plain, restored = store.data.with_name("plain"), store.data.with_name("restored")
@@ -116,12 +116,12 @@ def restores(store: FollowedStore, pieces: int) -> str:
     ratios = []
     for number in range(2):
         took = {}
-        for place in in_turn((store.backups, plain), number):
+        for target in in_turn((store.backups, plain), number):
             began = time.monotonic()
-            run([store.launcher, "--data", restored, "backup", "restore", "--dir", place])
-            took[place] = time.monotonic() - began
+            run([store.launcher, "--data", restored, "backup", "restore", "--dir", target])
+            took[target] = time.monotonic() - began
             shutil.rmtree(restored)
-        progress(f"pieces {took[store.backups]:.1f} s, plain {took[plain]:.1f} s")
+        progress(f"increments {took[store.backups]:.1f} s, full backup {took[plain]:.1f} s")
         ratios.append(took[store.backups] / took[plain])
     shutil.rmtree(plain)
     return spread(ratios)
@@ -133,13 +133,13 @@ def measure(store: FollowedStore, orders: int, plan: argparse.Namespace) -> None
 
     store.fill(orders)
     began = time.monotonic()
-    with store.follower("1s") as follower:
+    with store.continuous_backup("1s") as process:
         tell("first backup", f"{time.monotonic() - began:.1f} s")
         tell("behind", behind(store, 30))
-        tell("purchases with / without", purchases(store, follower, plan))
-        tell("memory", f"{peak_mb(follower.pid):.0f} MB")
+        tell("purchases with / without", purchases(store, process, plan))
+        tell("memory", f"{peak_mb(process.pid):.0f} MB")
     if plan.pieces:
-        tell("restore of pieces / plain", restores(store, plan.pieces))
+        tell("restore of increments / full backup", restores(store, plan.pieces))
     shutil.rmtree(store.backups)
 
 
@@ -151,7 +151,8 @@ def main(arguments: list[str]) -> int:
     parser.add_argument("--pairs", type=int, choices=range(1, 100), metavar="N", default=4)
     parser.add_argument("--seconds", type=int, default=5, help="of each run of a pair")
     parser.add_argument("--pieces", type=int, choices=range(17_000), metavar="N", default=10_000,
-                        help="fewer than the follower would join; 0 leaves the restores out")
+                        help="how many increments to restore: fewer than the continuous backup "
+                             "would join; 0 leaves the restores out")
     plan = parser.parse_args(arguments)
     interrupt_once()
     try:

@@ -40,7 +40,7 @@ class Measurement:
 
 @dataclasses.dataclass(frozen=True)
 class Burst:
-    """What clients got that all began at one moment. Times are seconds since then."""
+    """What clients got that all began at the same time. Times are seconds since then."""
 
     # The times of the first and the last success, or the end of the burst if there was none.
     first: float

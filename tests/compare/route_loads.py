@@ -93,7 +93,7 @@ def read(store: FilledStore, path: str, connections: int, seconds: int) -> Measu
 
 
 def open_streams(store: FilledStore, path: str, connections: int) -> Measurement:
-    """Opens a stream on each connection at the same moment, and times its first event."""
+    """Opens a stream on each connection at the same time, and times its first event."""
     together = threading.Barrier(connections)
 
     def first_event(_: int) -> float | None:

@@ -276,7 +276,7 @@ public final class BackupCreator {
                 + product.stocked()
                 + " times, but "
                 + quantity
-                + " pieces were sold");
+                + " units were sold");
       }
       after.add(
           new Stock(

@@ -108,7 +108,7 @@ public final class BackupDirectory implements Closeable {
       throws IOException {
     if (!BackupTarget.isBucket(targetAddress)) {
       FolderTarget folder =
-          new FolderTarget(LocalPath.of("the place of the backups", targetAddress));
+          new FolderTarget(LocalPath.of("the target of the backups", targetAddress));
       String doubt = LocalPath.doubt(targetAddress);
       if (doubt != null) {
         warnings.accept(

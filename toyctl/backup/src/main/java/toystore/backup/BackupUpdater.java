@@ -192,7 +192,7 @@ public final class BackupUpdater implements Closeable {
           return reached;
         }
       }
-      throw new IOException("another follower always writes first");
+      throw new IOException("another continuous backup always writes the next increment first");
     } catch (IOException | RuntimeException | InterruptedException e) {
       become(new Disconnected());
       throw e;
@@ -369,7 +369,7 @@ public final class BackupUpdater implements Closeable {
   }
 
   private void end(String backup, String why) {
-    environment.warn(why + "; this backup gets no more pieces");
+    environment.warn(why + "; this backup gets no more increments");
     ended.add(backup);
   }
 

@@ -131,7 +131,7 @@ final class BackupUpkeep implements AutoCloseable {
       }
     } catch (IOException | RuntimeException e) {
       environment.warn(
-          "the pieces of "
+          "the increments of "
               + name
               + " were not checked and joined: "
               + FailureText.reasonWithPath(e));

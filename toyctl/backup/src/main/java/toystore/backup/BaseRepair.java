@@ -79,7 +79,7 @@ final class BaseRepair implements IncrementFile.Sink {
     try {
       BackupIntegrity.requireUnchanged(base);
       if (first.whole() && !first.before().equals(RestorePoint.of(base).state())) {
-        throw new IOException(BackupFiles.MANIFEST + " does not fit the first piece");
+        throw new IOException(BackupFiles.MANIFEST + " does not fit the first increment");
       }
       return base;
     } catch (IOException damage) {

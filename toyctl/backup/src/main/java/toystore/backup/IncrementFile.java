@@ -83,7 +83,7 @@ final class IncrementFile implements Closeable {
    */
   static final class UnreadableException extends IOException {
     UnreadableException(Path file, String why, @Nullable Throwable cause) {
-      super("the piece " + file + " " + why, cause);
+      super("the increment " + file + " " + why, cause);
     }
   }
 
@@ -112,7 +112,7 @@ final class IncrementFile implements Closeable {
       }
       Header header = increment.checked(() -> Json.fromJson(Json.toJson(first), Header.class));
       if (before != null && !header.before().equals(before)) {
-        throw new UnreadableException(file, "does not continue the moment before it", null);
+        throw new UnreadableException(file, "does not continue the restore point before it", null);
       }
       increment.readRows(header, sink);
       return header;

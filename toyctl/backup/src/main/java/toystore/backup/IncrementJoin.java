@@ -139,7 +139,7 @@ final class IncrementJoin implements IncrementFile.Sink {
             BackupFiles.writeProducts(target, stock, catalogIndex),
             allChanges,
             BackupFiles.writeSettings(
-                target, requireNonNull(settings, "each first piece has settings"))));
+                target, requireNonNull(settings, "each first increment has settings"))));
   }
 
   private static List<OrderFile> plus(List<OrderFile> files, OrderFile last) {

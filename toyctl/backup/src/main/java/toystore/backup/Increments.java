@@ -41,7 +41,7 @@ public record Increments(BackupDirectory directory, BackupFiles backup) {
           ExitCode.VERIFICATION_FAILED,
           "backups in " + directory.path(),
           cause.getMessage()
-              + ". The last moment without it is "
+              + ". The last restore point without it is "
               + intact.name()
               + " of "
               + intact.time()

@@ -194,7 +194,7 @@ public record RestorePointChoice(BackupDirectory directory) {
           ExitCode.USAGE,
           "--at",
           Instant.ofEpochMilli(untilMs)
-              + " is before the oldest moment, which is "
+              + " is before the oldest restore point, which is "
               + BackupHistory.describe(RestorePoint.of(backups.getFirst())),
           directory.hint("list"));
     }
@@ -218,9 +218,9 @@ public record RestorePointChoice(BackupDirectory directory) {
         throw new ToyctlException(
             ExitCode.USAGE,
             "backups in " + directory.path(),
-            "the store has given up the newest moment, "
+            "the store has given up the newest restore point, "
                 + BackupHistory.describe(newest)
-                + ", and has made no backup since. Name the moment that you mean",
+                + ", and has made no backup since. Name the restore point that you mean",
             directory.hint("restore " + ShellWord.quoted(newest.name())));
       }
       return containingAll(newest, others, untilMs);
@@ -297,7 +297,7 @@ public record RestorePointChoice(BackupDirectory directory) {
               + " Give the whole name of the one that you mean, or move the others away. By the clock, "
               + later.name()
               + " is the later one"
-              + (meant.equals(later) ? "" : ", but its store had gone back and lacks sales"),
+              + (meant.equals(later) ? "" : ", but its store was rolled back and lacks sales"),
           directory.hint("restore " + ShellWord.quoted(nameAt(meant, untilMs))));
     }
     return chosen;
@@ -325,7 +325,9 @@ public record RestorePointChoice(BackupDirectory directory) {
     return new ToyctlException(
         ExitCode.USAGE,
         "backups in " + directory.path(),
-        why + ". Name the newest moment of the backup that you mean, or move the others away",
+        why
+            + ". Name the newest restore point of the backup that you mean,"
+            + " or move the others away",
         directory.hint("list"));
   }
 }

@@ -132,9 +132,9 @@ record TimeChoice(BackupDirectory directory, List<BackupFiles> backups, long unt
     throw new ToyctlException(
         ExitCode.USAGE,
         "--at",
-        "at that time, the store had a history whose oldest moment is "
+        "at that time, the store had a history whose oldest restore point is "
             + BackupHistory.describe(later)
-            + ". Name the moment that you mean",
+            + ". Name the restore point that you mean",
         directory.hint("list"));
   }
 }

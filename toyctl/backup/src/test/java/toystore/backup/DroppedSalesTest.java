@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class DroppedSalesTest {
   @Test
   @DisplayName(
-      "A list ends with its last row, because a sale before the moment's time can be missing")
+      "A list ends with its last row, because a sale before the restore point can be missing")
   void endsWithLastRow() {
     Instant sold = Instant.parse("2030-01-31T10:00:00.801Z");
     Instant moment = sold.plusMillis(192);

@@ -54,7 +54,7 @@ public record CommandRunner(Supplier<List<AddOn>> parts) {
         " 6:port or data directory in use",
         " 7:verification failed",
         "10:people can buy, but a node is not ready (status)",
-        "11:nobody can buy (status)"
+        "11:nobody can buy (status; other commands after a rollback)"
       })
   private static final class Root {
     @Mixin private final GlobalOptions options = new GlobalOptions();

@@ -34,7 +34,7 @@ public final class LocalPath {
     Matcher networkPath = NETWORK_PATH.matcher(text);
     return REMOTE.matcher(text).matches()
             || (networkPath.matches() && !Files.exists(Path.of(networkPath.group(1))))
-        ? "looks like a place on another host"
+        ? "looks like a path on another host"
         : null;
   }
 

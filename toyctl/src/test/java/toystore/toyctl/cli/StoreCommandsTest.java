@@ -71,7 +71,7 @@ class StoreCommandsTest extends FakeStoreFixture {
     store.whyUndecided = new ApiProblem(503, "in any words", WentBack.REFUSAL.requested(), null);
 
     assertThat(cli.run("buy", "Tux", "1", "--timeout", "1").exitedWith(ExitCode.NO_QUORUM).err())
-        .containsOnlyOnce("gone back")
+        .containsOnlyOnce("rolled back")
         .doesNotContain("no answer", "may still happen");
   }
 

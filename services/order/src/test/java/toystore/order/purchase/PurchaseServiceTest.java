@@ -329,7 +329,7 @@ class PurchaseServiceTest {
   }
 
   @Test
-  @DisplayName("A store that has gone back repeats a purchase, and refuses a new one with 503")
+  @DisplayName("A store that was rolled back repeats a purchase, and refuses a new one with 503")
   void stopsAfterGoingBack() throws Exception {
     var _ = buy(TUX, Duration.ofSeconds(30));
     OrderProposer proposer = new OrderProposer(file.log, replicated, new SimpleMeterRegistry());

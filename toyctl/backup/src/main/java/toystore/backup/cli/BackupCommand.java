@@ -97,10 +97,10 @@ public final class BackupCommand {
       name = "create",
       description = {
         "Creates a backup of the running store.",
-        "The store continues to sell. The backup contains all orders up to one moment, and the"
-            + " stock after exactly these orders, and the settings, but no keys. Rows that an earlier backup in the same"
-            + " directory contains are checked and reused. Nevertheless, each backup is complete: you"
-            + " can delete the others.",
+        "The store continues to sell. The backup contains all orders up to one point in"
+            + " time, the stock after exactly these orders, and the settings, but no private"
+            + " keys. Rows that an earlier backup in the same directory contains are checked and"
+            + " reused. Nevertheless, each backup is complete: you can delete the others.",
         "Keep it secret, because the codes of all tickets can be computed from it."
       })
   public static final class CreateCommand extends ToyctlCommand {
@@ -208,7 +208,7 @@ public final class BackupCommand {
               "PRODUCTS",
               "STORE ID",
               "UNTIL",
-              "NEWEST MOMENT",
+              "NEWEST RESTORE POINT",
               "ITS ORDERS");
       for (Backup backup : backups) {
         table.row(

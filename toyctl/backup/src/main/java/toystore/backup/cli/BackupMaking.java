@@ -32,9 +32,11 @@ final class BackupMaking {
       paramLabel = "DURATION",
       converter = KeepFor.Converter.class,
       description =
-          "Delete the backups whose newest moment is older than this, such as 30d: after a new one, or first if the"
-              + " disk is full. Those stay that you have renamed, or that have orders which the new one lacks."
-              + " 1m to 120m can mean minutes or months, so they count as months, with a warning. 0 can mean for ever, so it deletes nothing, with a warning.")
+          "Delete the backups whose newest restore point is older than this, such as 30d:"
+              + " after a new one, or first if the disk is full. Those stay that you have"
+              + " renamed, or that have orders which the new one lacks. 1m to 120m can mean"
+              + " minutes or months, so they count as months, with a warning. 0 can mean for"
+              + " ever, so it deletes nothing, with a warning.")
   private @Nullable KeepFor keepFor;
 
   @Option(

@@ -22,8 +22,10 @@ import toystore.toyctl.cluster.ToyctlException;
     name = "compare",
     description = {
       "Lists the sales that the backups have and the running store lacks.",
-      "This happens if an older copy replaces the data directory. What a restore has listed does not"
-          + " count. The exit code is 7 if something is missing. If a backup of this store's own history has a lost order, refund, payout or call-off, the store stops selling and refunding. Each new backup and the follower compare too."
+      "This happens if an older copy replaces the data directory. What a restore has listed"
+          + " does not count. The exit code is 7 if something is missing. If a backup of this"
+          + " store's own history has a lost order, refund, payout or call-off, the store stops"
+          + " selling and refunding. Each new backup and the continuous backup compare too."
     })
 public final class CompareCommand extends ToyctlCommand {
   @Mixin private final TargetOptions directory = new TargetOptions();
@@ -52,7 +54,7 @@ public final class CompareCommand extends ToyctlCommand {
       // credentials were revoked.
       if (accept && noted != null) {
         output.warn(
-            "the warning stays; if you have given up the place of its backups, delete "
+            "the warning stays; if you have given up the target of its backups, delete "
                 + LossNote.file(context.dataDirectory()));
       }
       try {
@@ -140,7 +142,7 @@ public final class CompareCommand extends ToyctlCommand {
             + found.list().summary()
             + ", and gives their order numbers to other buyers");
     output.warn(
-        "unless a follower runs, save this history now with 'toyctl backup create "
+        "unless the continuous backup runs, save this history now with 'toyctl backup create "
             + watch.targetOptions()
             + "'");
     return ExitCode.OK;

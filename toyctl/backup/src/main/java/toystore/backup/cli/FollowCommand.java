@@ -38,8 +38,10 @@ import toystore.toyctl.cluster.nodes.NodeClient;
     name = "follow",
     description = {
       "Keeps a backup up to date until it is stopped.",
-      "Makes a backup if there is none, and then adds a piece with what has changed. No sale waits"
-          + " for it. If the store or the directory does not answer, it warns and tries again. When it is stopped, it copies once more, and the exit code is 1 if that fails.",
+      "Makes a full backup if there is none, and then adds increments with what has"
+          + " changed. No sale waits for it. If the store or the target does not answer, it warns"
+          + " and tries again. When it is stopped, it copies once more, and the exit code is 1 if"
+          + " that fails.",
       "Keep the backups secret, because the codes of all tickets can be computed from them."
     })
 public final class FollowCommand extends ToyctlCommand implements BackupUpdater.Environment {

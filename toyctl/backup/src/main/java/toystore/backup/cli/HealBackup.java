@@ -42,7 +42,8 @@ final class HealBackup {
   @Option(
       names = "--backup",
       paramLabel = "NAME",
-      description = "The name or path of a backup or a moment (default: the newest moment).")
+      description =
+          "The name or path of a backup or a restore point (default: the newest restore point).")
   private @Nullable String backupName;
 
   @Option(

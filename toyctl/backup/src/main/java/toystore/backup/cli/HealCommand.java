@@ -49,7 +49,10 @@ import toystore.toyctl.cluster.process.ReadyNode;
           + " acknowledged.",
       "A node that is the only member of its group continues with the data that are left. It may"
           + " lose the last changes. The command then corrects the stock, starts all nodes of this host, and verifies the store.",
-      "In a store with one order replica and one catalog, a heal counts as a restore: it closes reserved checkouts and empties the queues. It takes damaged or lost orders from the place of the last backup, and keeps the later ones that continue it. If the command is interrupted, run it again."
+      "In a store with one order replica and one catalog, a heal counts as a restore: it"
+          + " closes reserved checkouts and empties the queues. It takes damaged or lost orders"
+          + " from the target of the last backup, and keeps the later ones that continue it. If"
+          + " the command is interrupted, run it again."
     })
 public final class HealCommand extends ToyctlCommand {
   @Parameters(

@@ -328,8 +328,7 @@ public record LossWatch(CommandContext context, BackupDirectory directory, boole
           + accept;
     }
     List<String> lines = new ArrayList<>();
-    lines.add(
-        "the store has gone back in time, or was replaced. It lacks what its backup has: " + lost);
+    lines.add("the store was rolled back or replaced. It lacks what its backup has: " + lost);
     found.list().warnings().forEach(text -> lines.add(directory.shown(text)));
     Instant end = found.list().sales().completeUntil(last.state().timeMs());
     String shown = TimeText.format(end, context.settings().load().zoneId());

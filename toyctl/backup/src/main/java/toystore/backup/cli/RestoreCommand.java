@@ -37,11 +37,12 @@ import toystore.toyctl.cluster.nodes.NodeClient;
 @Command(
     name = "restore",
     description = {
-      "Creates the files of a store from the newest moment of its backups, or from an earlier one.",
+      "Creates the files of a store from a restore point of its backups, by default the newest.",
       "The data directory must be empty or not exist. The store gets the settings of the backup,"
           + " unless --config names others. The command starts no nodes.",
-      "The store keeps the admissions and replaced codes that any backup in the place has for its"
-          + " orders. Others are lost, as are later cancellations, so such codes work again. A backup from before the store's secret changes all codes."
+      "The store keeps the admissions and replaced codes that any backup in the target has"
+          + " for its orders. Others are lost, as are later cancellations, so such codes work"
+          + " again. A backup from before the store's secret changes all codes."
     })
 public final class RestoreCommand extends ToyctlCommand {
   private static final String CHANGES_LOST =
@@ -135,7 +136,7 @@ public final class RestoreCommand extends ToyctlCommand {
       List<String> hosts = BackupSettings.hosts(config);
       if (hosts.size() > 1 && !ends.isEmpty() && context.configFile() == null) {
         output.warn(
-            "the store has the hosts of that moment, "
+            "the store has the hosts of that restore point, "
                 + String.join(", ", hosts)
                 + "; if you have replaced a host since, move the restored directory away, and restore with a --config that has the present nodes");
       }
@@ -191,8 +192,9 @@ public final class RestoreCommand extends ToyctlCommand {
       output.warn(
           "the list has "
               + Plural.of(early, "line", "lines")
-              + " from before --at, because the backups have no moment with just these. To keep them,"
-              + " restore a later moment, and undo its changes of products by hand");
+              + " from before --at, because no restore point has them without later changes. To"
+              + " keep them, choose a later restore point, and undo its changes of products by"
+              + " hand");
     }
     if (!list.sales().rows().isEmpty() && output.isVerbose()) {
       output.data(list.sales().rows(), list::table);

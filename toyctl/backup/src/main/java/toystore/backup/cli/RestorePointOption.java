@@ -26,8 +26,8 @@ final class RestorePointOption {
       arity = "0..1",
       paramLabel = "NAME",
       description =
-          "The name or path of a backup, or BACKUP+N for a backup with its first N pieces (default: the"
-              + " newest moment, if it contains all others).")
+          "The name or path of a backup, or BACKUP+N for a backup with its first N"
+              + " increments (default: the newest restore point, if it contains all others).")
   private @Nullable String name;
 
   @Option(
@@ -95,7 +95,7 @@ final class RestorePointOption {
     // Reject a time in the future. The user has more likely used the wrong time zone than asked for
     // the newest restore point.
     if (time.ms() > System.currentTimeMillis()) {
-      throw refusal(meant + " is in the future; leave the option out for the newest moment");
+      throw refusal(meant + " is in the future; leave the option out for the newest restore point");
     }
     Instant instant = Instant.ofEpochMilli(time.ms());
     if (time.isLocal()

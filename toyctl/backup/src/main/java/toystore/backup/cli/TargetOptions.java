@@ -20,9 +20,9 @@ public final class TargetOptions {
       names = "--dir",
       paramLabel = "DIR",
       description =
-          "The directory that contains the backups, or s3://BUCKET/PREFIX (default: the name of the"
-              + " data directory with '-backups', beside it; 'heal' and 'backup compare' prefer"
-              + " the place of the last backup).")
+          "The directory that contains the backups, or s3://BUCKET/PREFIX (default: the"
+              + " name of the data directory with '-backups', beside it; 'heal' and 'backup"
+              + " compare' prefer the target of the last backup).")
   private @Nullable String address;
 
   @Option(
@@ -30,17 +30,17 @@ public final class TargetOptions {
       paramLabel = "FILE",
       description =
           "A file with lines NAME=VALUE that give access to the bucket: AWS_ACCESS_KEY_ID,"
-              + " AWS_SECRET_ACCESS_KEY, AWS_REGION, AWS_ENDPOINT_URL and AWS_CA_BUNDLE. For a server"
-              + " without conditional writes, add BUCKET_SINGLE_WRITER=true, and run only one follower"
-              + " (default: the environment variables).")
+              + " AWS_SECRET_ACCESS_KEY, AWS_REGION, AWS_ENDPOINT_URL and AWS_CA_BUNDLE. For a"
+              + " server without conditional writes, add BUCKET_SINGLE_WRITER=true, and run only"
+              + " one continuous backup (default: the environment variables).")
   private @Nullable Path credentials;
 
   @Option(
       names = "--temp-dir",
       paramLabel = "DIR",
       description =
-          "Where to put files from a bucket, joined pieces, and the store of a check (default: the"
-              + " system's temporary directory).")
+          "Where to put files from a bucket, joined increments, and the store of a check"
+              + " (default: the system's temporary directory).")
   private Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
 
   private final RefusedLogins refused = new RefusedLogins();

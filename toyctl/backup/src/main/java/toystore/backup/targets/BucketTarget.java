@@ -310,7 +310,8 @@ public final class BucketTarget implements BackupTarget {
   private ToyctlException unconditional(String evidence) {
     return failed(
         evidence
-            + "; without conditional writes, one follower could overwrite another. If you run only one, add "
+            + "; without conditional writes, one continuous backup could overwrite the files of"
+            + " another. If you run only one, add "
             + BucketAccess.SINGLE_WRITER
             + "=true to the credentials",
         null);

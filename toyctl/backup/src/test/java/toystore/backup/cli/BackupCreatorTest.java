@@ -167,7 +167,7 @@ class BackupCreatorTest extends FakeBackupSource {
     fence = orders.size();
     assertThatThrownBy(this::create)
         .isInstanceOf(ToyctlException.class)
-        .hasMessageContaining("Tux was stocked 100 times, but 103 pieces were sold");
+        .hasMessageContaining("Tux was stocked 100 times, but 103 units were sold");
 
     CliHarness.Result listed =
         cli.run("backup", "list", "--dir", directory.resolve("backups").toString(), "-o", "json");

@@ -145,7 +145,7 @@ class BackupRestoreTest {
   }
 
   @Test
-  @DisplayName("Backups are sorted by their moments, not by their names")
+  @DisplayName("Backups are sorted by their times, not by their names")
   void namesDoNotCount() throws Exception {
     backup("z-empty", 1, "");
     backup("before-upgrade", 2, "abc");

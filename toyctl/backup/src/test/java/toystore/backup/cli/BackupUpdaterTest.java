@@ -58,7 +58,8 @@ class BackupUpdaterTest extends FakeFollowedStore {
   }
 
   @Test
-  @DisplayName("A moment has each order from before its prices, and endless edits do not stop it")
+  @DisplayName(
+      "A restore point has each order from before its prices, and endless edits do not stop it")
   void consistent() throws Exception {
     BackupUpdater updater = updater();
     sell(updater, 1);
@@ -83,7 +84,7 @@ class BackupUpdaterTest extends FakeFollowedStore {
   }
 
   @Test
-  @DisplayName("The follower outlasts a failover, and copies no damaged row")
+  @DisplayName("The continuous backup outlasts a failover, and copies no damaged row")
   void failures() throws Exception {
     BackupUpdater updater = updater();
     RestorePoint first = sell(updater, 3);
@@ -100,7 +101,7 @@ class BackupUpdaterTest extends FakeFollowedStore {
   }
 
   @Test
-  @DisplayName("Two followers write one history, and overwrite nothing")
+  @DisplayName("Two continuous backups write one history, and overwrite nothing")
   void twoFollowers() throws Exception {
     List<BackupUpdater> both = List.of(updater(), updater());
     Map<String, byte[]> written = new HashMap<>();
@@ -146,7 +147,7 @@ class BackupUpdaterTest extends FakeFollowedStore {
 
   @Test
   @DisplayName(
-      "A catalog that has gone back gets a new base, although it has as many changes again")
+      "A catalog that was rolled back gets a new full backup, even with as many changes again")
   void restoredCatalog() throws Exception {
     BackupUpdater updater = updater();
     sell(updater, 1);
@@ -199,7 +200,7 @@ class BackupUpdaterTest extends FakeFollowedStore {
   @ParameterizedTest
   @ValueSource(strings = {"missing", "flipped", "cut", "swapped", "last"})
   @DisplayName(
-      "A bad piece stops a restore, which names it, and the next follower begins a new base")
+      "A bad increment stops a restore, which names it, and a new full backup is made next")
   void badPiece(String fault) throws Exception {
     BackupUpdater updater = updater();
     RestorePoint intact = sell(updater, 1);
@@ -231,7 +232,7 @@ class BackupUpdaterTest extends FakeFollowedStore {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "/products.csv", "/pieces", "/pieces/000000/000000001.jsonl.gz"})
-  @DisplayName("A running follower notices that files of its backup are gone, and makes a new one")
+  @DisplayName("A continuous backup notices that its files are gone, and makes a new full backup")
   void deleted(String part) throws Exception {
     BackupUpdater updater = updater();
     RestorePoint first = sell(updater, 2);
@@ -245,7 +246,7 @@ class BackupUpdaterTest extends FakeFollowedStore {
 
   @Test
   @DisplayName(
-      "Pieces are joined without the store, and only backups without a kept moment are deleted")
+      "Increments are joined without the store, and a backup with a kept restore point stays")
   void joins() throws Exception {
     BackupUpdater updater = updater(3);
     sell(updater, 6);
@@ -271,7 +272,7 @@ class BackupUpdaterTest extends FakeFollowedStore {
   }
 
   @Test
-  @DisplayName("An old backup stays for its young pieces")
+  @DisplayName("An old backup stays for its young increments")
   void youngPieces() throws Exception {
     String young = base(sell(updater(), 1));
     String old = "20010101-000000-000";

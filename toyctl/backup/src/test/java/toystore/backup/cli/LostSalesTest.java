@@ -58,7 +58,8 @@ class LostSalesTest extends FakeFollowedStore {
   }
 
   @Test
-  @DisplayName("A store that has gone back says what it lacks, until the operator accepts the loss")
+  @DisplayName(
+      "A store that was rolled back says what it lacks, until the operator accepts the loss")
   void wentBack() throws Exception {
     BackupUpdater updater = updater();
     sell(updater, 2);
@@ -69,7 +70,7 @@ class LostSalesTest extends FakeFollowedStore {
     place(4, "again");
 
     assertThat(backup("create").err())
-        .contains("gone back in time", "3 sales for 47.97", "after " + lastSale)
+        .contains("was rolled back or replaced", "3 sales for 47.97", "after " + lastSale)
         .contains(
             "backup create --stopped", "backup restore " + lost.name(), "backup compare --accept");
     assertThat(Files.readAllLines(cli.data.resolve("missing-sales-" + base(lost) + ".csv")))
@@ -84,11 +85,11 @@ class LostSalesTest extends FakeFollowedStore {
     assertThat(journal.getLast().entry()).isEqualTo(new WentBack(2, false));
     assertThat(backup("compare", "--accept").exitCode()).isZero();
     assertThat(journal.getLast().entry()).isEqualTo(new WentBack(2, true));
-    assertThat(backup("create").err()).doesNotContain("gone back");
+    assertThat(backup("create").err()).doesNotContain("rolled back");
     assertThat(cli.run("status", "-o", "json").json().at("/backup/failures")).isEmpty();
   }
 
-  /** A store that has gone back, and has said so. */
+  /** A store that was rolled back, and has said so. */
   private void warnOfLoss() throws Exception {
     BackupUpdater updater = updater();
     sell(updater, 2);
@@ -183,7 +184,7 @@ class LostSalesTest extends FakeFollowedStore {
     goBack(2, 1);
     place(soldSince, "again");
     pause();
-    assertThat(backup("create").err()).contains("gone back");
+    assertThat(backup("create").err()).contains("rolled back");
     var _ = updater().copy();
     Files.move(cli.data, directory.resolve("stopped"));
 
@@ -191,7 +192,8 @@ class LostSalesTest extends FakeFollowedStore {
   }
 
   @Test
-  @DisplayName("A follower makes sales wait while no leader answers, and compares when one does")
+  @DisplayName(
+      "A continuous backup makes sales wait while no leader answers, and compares when one does")
   void followerOutlastsStore() throws Throwable {
     sell(updater(), 2);
     restore();
@@ -276,7 +278,7 @@ class LostSalesTest extends FakeFollowedStore {
     warnOfLoss();
     Files.move(backups(), directory.resolve("away"));
     if (newBackup) {
-      assertThat(backup("create").err()).contains("gone back");
+      assertThat(backup("create").err()).contains("rolled back");
     }
     createElsewhere();
     assertThat(backup("compare").err()).contains("3 sales", "no longer", "--accept");
@@ -310,7 +312,7 @@ class LostSalesTest extends FakeFollowedStore {
 
   @ParameterizedTest
   @ValueSource(strings = {"restore", "accept"})
-  @DisplayName("Sales that an operator has got on a list are no news in a second place")
+  @DisplayName("Sales that an operator has got on a list are no news in a second target")
   void secondPlace(String listedBy) throws Exception {
     BackupUpdater updater = updater();
     RestorePoint kept = sell(updater, 2);
@@ -318,7 +320,7 @@ class LostSalesTest extends FakeFollowedStore {
     sell(updater, 1);
     createElsewhere();
     sell(updater, 2);
-    // The second place also has a backup that ends later, with a record that is no sale.
+    // The second target also has a backup that ends later, with a record that is no sale.
     append(new JournalEntry.Begun());
     createElsewhere();
     goBack(2, 1);
@@ -329,12 +331,12 @@ class LostSalesTest extends FakeFollowedStore {
       assertThat(backup("compare", "--accept").err()).contains("3 sales");
     }
 
-    assertThat(createElsewhere().err()).doesNotContain("gone back");
+    assertThat(createElsewhere().err()).doesNotContain("rolled back");
     assertThat(warns()).isFalse();
   }
 
   @Test
-  @DisplayName("A sale that only a second place has stops the store after a restore")
+  @DisplayName("A sale that only a second target has stops the store after a restore")
   void secondPlaceHasMore() throws Exception {
     BackupUpdater updater = updater();
     RestorePoint kept = sell(updater, 2);
@@ -346,8 +348,8 @@ class LostSalesTest extends FakeFollowedStore {
     pause();
     append(new JournalEntry.Restored());
 
-    assertThat(createElsewhere().err()).contains("gone back");
-    assertThat(goingBack().stopped()).as("the restore has not seen that place").isTrue();
+    assertThat(createElsewhere().err()).contains("rolled back");
+    assertThat(goingBack().stopped()).as("the restore has not seen that target").isTrue();
   }
 
   /** Runs {@code backup follow} during some steps. */
@@ -366,7 +368,7 @@ class LostSalesTest extends FakeFollowedStore {
   }
 
   @Test
-  @DisplayName("A follower with an age of zero warns, copies, and deletes nothing")
+  @DisplayName("A continuous backup with an age of zero warns, copies, and deletes nothing")
   void followerWithZeroAge() throws Throwable {
     List<Path> old = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
@@ -385,7 +387,8 @@ class LostSalesTest extends FakeFollowedStore {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  @DisplayName("A restored store has the nodes that have replaced others beside a follower")
+  @DisplayName(
+      "A restored store has the nodes that have replaced others beside a continuous backup")
   void replacedNodes(boolean meanwhile) throws Throwable {
     sell(updater(), 1);
     restore();
@@ -453,7 +456,7 @@ class LostSalesTest extends FakeFollowedStore {
     append(new JournalEntry.Restored());
     assertThat(backup("compare", "--accept").exitCode()).isZero();
     assertThat(abandoned.backup().directory().resolve("dropped")).doesNotExist();
-    assertThat(backup("create").err()).as("a listed loss is no news").doesNotContain("gone back");
+    assertThat(backup("create").err()).as("a listed loss is no news").doesNotContain("rolled back");
     place(2, "since");
     RestorePoint since = updater().copy();
 
@@ -526,7 +529,8 @@ class LostSalesTest extends FakeFollowedStore {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  @DisplayName("A follower that is stopped after a failed round copies once more, or else fails")
+  @DisplayName(
+      "A continuous backup that is stopped after a failed round copies once more, or else fails")
   void lastCopy(boolean recovers) throws Exception {
     sell(updater(), 1);
     restore();
@@ -551,7 +555,7 @@ class LostSalesTest extends FakeFollowedStore {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  @DisplayName("A time within a piece, or between two backups, keeps all that came before it")
+  @DisplayName("A time within an increment, or between two backups, keeps all that came before it")
   void withinPause(boolean followed) throws Exception {
     BackupUpdater updater = updater();
     sell(updater, 1);
@@ -622,7 +626,7 @@ class LostSalesTest extends FakeFollowedStore {
 
   @Test
   @DisplayName(
-      "No flipped bit in the files of a backup costs its pieces while the one before it has the rows")
+      "No flipped bit in a full backup costs its increments while the one before has the rows")
   void flippedBit() throws Exception {
     BackupUpdater updater = updater();
     sell(updater, 3);

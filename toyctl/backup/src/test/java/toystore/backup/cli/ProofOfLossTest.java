@@ -211,7 +211,7 @@ class ProofOfLossTest extends FakeFollowedStore {
   }
 
   @Test
-  @DisplayName("Neither the follower nor a backup copies a record that a majority contradicts")
+  @DisplayName("Neither a continuous nor a full backup copies a record that a majority contradicts")
   void differingLeader() throws Exception {
     BackupUpdater updater = updater();
     RestorePoint agreed = sell(updater, 2);
@@ -264,7 +264,7 @@ class ProofOfLossTest extends FakeFollowedStore {
 
     assertThat(compare())
         .contains("1 payout", "never have been acknowledged", "--accept")
-        .doesNotContain("gone back", "backup restore");
+        .doesNotContain("rolled back", "backup restore");
     backup("compare", "--accept").succeeded();
     backup("compare").succeeded();
     assertThat(journal).hasSize(1);
@@ -283,12 +283,12 @@ class ProofOfLossTest extends FakeFollowedStore {
     lacking.clear();
     goBack(2, 1);
 
-    assertThat(compare()).contains("gone back", "1 sale", "1 payout");
+    assertThat(compare()).contains("rolled back", "1 sale", "1 payout");
     assertThat(goingBack().stopped()).isTrue();
   }
 
   @Test
-  @DisplayName("An unconfirmed end proves nothing after its pieces were joined either")
+  @DisplayName("An unconfirmed end proves nothing after its increments were joined either")
   void joinedUnconfirmed() throws Exception {
     BackupUpdater updater = updater(2);
     sell(updater, 2);
@@ -304,7 +304,8 @@ class ProofOfLossTest extends FakeFollowedStore {
   }
 
   @Test
-  @DisplayName("A confirmed piece is proof, also if an unconfirmed one with its number has failed")
+  @DisplayName(
+      "A confirmed increment is proof, also if an unconfirmed one with its number has failed")
   void failedUnconfirmed() throws Exception {
     BackupUpdater updater = updater();
     sell(updater, 1);
@@ -315,7 +316,7 @@ class ProofOfLossTest extends FakeFollowedStore {
     var _ = updater.copy();
     goBack(1, 1);
 
-    assertThat(compare()).contains("gone back");
+    assertThat(compare()).contains("rolled back");
     assertThat(goingBack().stopped()).isTrue();
   }
 }

@@ -35,7 +35,7 @@ class ProxyLoginTest extends FakeFollowedStore {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  @DisplayName("A follower rarely repeats a refused password, and tries a new one at once")
+  @DisplayName("A continuous backup rarely repeats a refused password, and tries a new one at once")
   void refusedPassword(boolean fromTheStart) throws Exception {
     TestClock clock = requireNonNull(TestClock.current());
     // The follower writes its notes only into the data directory of a store.
@@ -59,7 +59,7 @@ class ProxyLoginTest extends FakeFollowedStore {
         clock.advance(Duration.ofMinutes(1));
       }
       await().until(() -> follower.isDone() || reportsRefusal());
-      assertThat(follower).as("a follower that its service would start again").isNotDone();
+      assertThat(follower).as("a continuous backup that its service would start again").isNotDone();
 
       // Each round begins with this request to the store.
       paths.clear();

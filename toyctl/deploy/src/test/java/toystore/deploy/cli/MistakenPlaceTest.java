@@ -32,7 +32,7 @@ class MistakenPlaceTest extends FakeBackupSource {
         "~ada",
         "$HOME/backups"
       })
-  @DisplayName("Each option refuses a place that only looks like a path of this host")
+  @DisplayName("Each option refuses an address that only looks like a path of this host")
   void refused(String place) {
     for (String command :
         List.of(

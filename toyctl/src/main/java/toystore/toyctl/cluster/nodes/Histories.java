@@ -51,10 +51,10 @@ public record Histories(StoreConfig config, Map<Node, MemberGroup> groups) {
             .map(MemberGroup::founding)
             .anyMatch(one -> !one.agreed() && !one.isPrefixOf(of(catalog).founding()))) {
       return List.of(
-          "the restored order replicas wait for the only catalog, which was not restored from the"
-              + " same moment. Stop the nodes on "
+          "the restored order replicas wait for the only catalog, which was not restored to"
+              + " the same restore point. Stop the nodes on "
               + catalog.host()
-              + ", move its data directory away, and restore that moment there too");
+              + ", move its data directory away, and restore it to that point too");
     }
     List<String> warnings = new ArrayList<>();
     groups.keySet().stream()
@@ -95,9 +95,9 @@ public record Histories(StoreConfig config, Map<Node, MemberGroup> groups) {
             + (of(outsiders.getFirst()).founding().agreed()
                 ? "the other replicas have another history, as after a restore that this host has"
                     + " missed. To join them, it must give up what only it has. "
-                : "the other replicas were not restored from the same moment. To go back to that"
-                    + " moment, restore it on the other hosts too. To keep their history, give"
-                    + " this restore up. ")
+                : "the other replicas were not restored to the same restore point. To return"
+                    + " to that point, restore it on the other hosts too. To keep their history,"
+                    + " give this restore up. ")
             + onlyReplicaOn(host, outsiders)
             + (sameMembers
                 ? "On " + host + ", run 'toyctl heal " + operands + "'"
@@ -129,7 +129,7 @@ public record Histories(StoreConfig config, Map<Node, MemberGroup> groups) {
         + ", so the store sells from a wrong stock. Close your shop, and "
         + (others.getFirst().role() == Role.CATALOG
             ? "restore the catalog alone (docs/reference/restores.md) before the next step. "
-            : "restore the same moment on all hosts instead of the next step. ");
+            : "restore all hosts to the same restore point instead of the next step. ");
   }
 
   public boolean isOutsider(Node node) {
@@ -154,7 +154,7 @@ public record Histories(StoreConfig config, Map<Node, MemberGroup> groups) {
     return "the replicas have different histories, and none has a majority: "
         + String.join("; ", parts)
         + ". Start the other hosts. If that does not help, stop the store, move its data away on"
-        + " all hosts, and restore the same moment on each";
+        + " all hosts, and restore each host to the same restore point";
   }
 
   private static String describe(MemberGroup replica) {

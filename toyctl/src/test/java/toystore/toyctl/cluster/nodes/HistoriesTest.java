@@ -18,7 +18,7 @@ import toystore.settings.Topology.Node;
 class HistoriesTest {
   private static final StoreConfig CONFIG = StoreConfig.load(null);
 
-  /** "A 7" is in group 7, which began with the moment A. "A" was restored, and has no group. */
+  /** "A 7" is in group 7, which began with restore point A. "A" was restored, and has no group. */
   private static Map<Node, MemberGroup> replicas(String... conditions) {
     Map<Node, MemberGroup> groups = new LinkedHashMap<>();
     for (int i = 0; i < conditions.length; i++) {
@@ -45,7 +45,7 @@ class HistoriesTest {
           A 2   | A 1   | A 1   | has missed               | On 127.0.0.1, run 'toyctl heal order-1'
           new 1 | A     | new 1 | restore it on the other  | On 127.0.0.1, run 'toyctl heal order-2'
           A 1   | down  | new 2 | none has a majority      | order-3 has the history 00000002
-          A     | B     | new   | order-2 was restored with B | restore the same moment on each
+          A     | B     | new   | order-2 was restored with B | restore each host to the same restore point
           """)
   void names(String one, String two, String three, String why, String wayOut) {
     assertThat(new Histories(CONFIG, replicas(one, two, three)).warnings())
@@ -63,7 +63,7 @@ class HistoriesTest {
 
   @Test
   @DisplayName(
-      "The advice says that the only catalog has missed the restore too, also of the same moment")
+      "The advice says that the only catalog has missed the restore too, also to the same point")
   void onlyCatalog() {
     Map<Node, MemberGroup> groups = replicas("A 1", "A 1", "A 2");
     MemberGroup old = groups.get(CONFIG.node("order-3"));

@@ -77,7 +77,8 @@ class FoundingServerTest {
   }
 
   @Test
-  @DisplayName("A restored order replica sees no founder until the only catalog has its moment")
+  @DisplayName(
+      "A restored order replica sees no founder until the only catalog has its restore point")
   void waitsForTheOnlyCatalog() {
     StoreConfig apart =
         CONFIG.withNodes(

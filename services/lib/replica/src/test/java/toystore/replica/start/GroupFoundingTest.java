@@ -148,7 +148,7 @@ class GroupFoundingTest {
   }
 
   @Test
-  @DisplayName("Each restore of the same moment begins another group")
+  @DisplayName("Each restore to the same restore point begins another group")
   void sameMomentGivesAnotherId() {
     var first =
         List.of(start(2, Founding.proposed("A"), LONG), start(3, Founding.proposed("A"), LONG));

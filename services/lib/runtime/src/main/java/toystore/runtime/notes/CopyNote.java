@@ -63,7 +63,7 @@ public record CopyNote(
       } catch (IOException _) {
         // A power loss can leave the file empty. Report it as a failure instead of skipping it, so
         // that its target is still monitored.
-        notes.add(new CopyNote("an unknown place", 1_000, null, 0, file + " cannot be read"));
+        notes.add(new CopyNote("an unknown target", 1_000, null, 0, file + " cannot be read"));
       }
     }
     return notes;
@@ -88,7 +88,7 @@ public record CopyNote(
   public String advice() {
     return failure != null
         ? failure
-        : "see that its follower runs, or give the copy up by deleting "
+        : "make sure that the continuous backup runs, or give the copy up by deleting "
             + fileName()
             + " in the data directory";
   }

@@ -319,7 +319,7 @@ final class Operator implements AutoCloseable {
             status.path("backup").path("failures").valueStream())
         .flatMap(texts -> texts)
         .flatMap(text -> ADVICE.matcher(text.asString()).results())
-        // Of the two ways for a store that has gone back, this operator keeps the store.
+        // Of the two ways for a store that was rolled back, this operator keeps the store.
         .filter(found -> !found.group(2).startsWith("toyctl backup restore"))
         .map(found ->
             new Advice(

@@ -55,7 +55,7 @@ class OperatorTest {
 
   @Test
   @LongSuite.Hosts
-  @DisplayName("A host that missed the second restore of a moment joins, and no order is lost")
+  @DisplayName("A host that missed the second restore to one point joins, and no order is lost")
   void missedRestore() throws IOException, InterruptedException {
     List<Integer> all = List.of(1, 2, 3);
     List<Integer> two = List.of(1, 2);

@@ -208,14 +208,14 @@ class StoredDataTest {
 
   @ParameterizedTest
   @MethodSource("pieces")
-  @DisplayName("The pieces of a release's backup bring back all that its store had at the kill")
+  @DisplayName("The increments of a release's backup bring back all that its store had at the kill")
   void piecesAreRestored(Path zip) throws IOException {
     try (TestStore store = TestStore.prepare();
         Transcript transcript = new Transcript(store, certificates())) {
       ZipFiles.unpack(zip, store.directory());
       Path followed = backup(store.directory(), StoredDataRecorder.BACKUP_WITH_PIECES);
       assertThat(manifest(followed).at("/orders/hash"))
-          .as("the backup without its pieces has only the first sale")
+          .as("the backup without its increments has only the first sale")
           .isEqualTo(manifest(backup(store.directory(), "data-backups")).at("/orders/hash"));
       assertThat(followed.resolve("pieces/000000/000000002.jsonl.gz")).exists();
 
@@ -247,12 +247,15 @@ class StoredDataTest {
   @ParameterizedTest
   @FieldSource("FURTHER_PIECES")
   @LongSuite.Upgrades
-  @DisplayName("The other pieces of the releases are restored too, on both engines")
+  @DisplayName("The other increments of the releases are restored too, on both engines")
   void furtherPiecesAreRestored(String name) throws IOException {
     piecesAreRestored(ReleaseFiles.DIRECTORY.resolve(name));
   }
 
-  /** Replaces the unpacked store by the newest moment of the backups, with a backup's settings. */
+  /**
+   * Replaces the unpacked store by the newest restore point of the backups, with a backup's
+   * settings.
+   */
   private static void restore(TestStore store, Path backup, String... options) throws IOException {
     Files.move(store.data(), store.data().resolveSibling("lost"));
     Path settings = store.directory().resolve("settings.yaml");

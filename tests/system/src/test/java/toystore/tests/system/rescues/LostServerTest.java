@@ -32,7 +32,8 @@ import toystore.tests.system.TestStore;
 import toystore.tests.system.ToyctlProcess;
 
 /**
- * Kills a server and its follower during a sale, deletes the data, and restores the newest moment.
+ * Kills a server and its continuous backup during a sale, deletes the data, and restores the newest
+ * restore point.
  */
 @Isolated("the promise of three seconds needs a core")
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
@@ -43,7 +44,8 @@ public class LostServerTest {
 
   @Test
   @Tag("slow")
-  @DisplayName("A lost server comes back from a bucket with all that its follower has reported")
+  @DisplayName(
+      "A lost server comes back from a bucket with all that its continuous backup has reported")
   void once() throws Exception {
     // Other checks of CI run beside this one, so it relies on no speed.
     assertThat(lose("builtin", true, 1)).hasSize(1);

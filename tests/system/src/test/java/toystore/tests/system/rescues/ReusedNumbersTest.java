@@ -61,7 +61,7 @@ class ReusedNumbersTest {
   }
 
   @Test
-  @DisplayName("After the restore of an earlier moment, a stolen code and a used ticket stay out")
+  @DisplayName("After the restore to an earlier point, a stolen code and a used ticket stay out")
   void endedCodesStayEnded() throws Exception {
     long order = store.buy("Tux", 2);
     List<Ticket> sold = tickets.ofOrder(order);

@@ -51,14 +51,14 @@ class StoppedBackupTest {
       await().until(() -> store.post("/orders", TestStore.purchase("Tux", 1)).status() == 200);
       assertThat(store.toyctl().succeeds("up", "--skip-cache").err())
           .contains("1 sale", "never have been acknowledged")
-          .doesNotContain("gone back");
+          .doesNotContain("rolled back");
       assertThat(store.buy("Tux", 1)).isEqualTo(2);
 
       store.down();
       Files.move(store.data(), store.directory().resolve("later"));
       Files.move(snapshot, store.data());
       ToyctlProcess.Outcome up = store.toyctl().run("up", "--skip-cache");
-      assertThat(up.err()).contains("gone back", "2 sales");
+      assertThat(up.err()).contains("rolled back", "2 sales");
       assertThat(store.post("/orders", TestStore.purchase("Tux", 1)).status()).isEqualTo(503);
     }
   }

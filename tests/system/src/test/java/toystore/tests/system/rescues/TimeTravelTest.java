@@ -38,8 +38,8 @@ import toystore.tests.system.TestStore;
 import toystore.tests.system.ToyctlProcess;
 
 /**
- * Sells while the store goes back in time again and again, and keeps its own book of all sales.
- * Each lost sale must have been on a list, or within a time of which the operator was told.
+ * Sells while the store is rolled back again and again, and keeps its own book of all sales. Each
+ * lost sale must have been on a list, or within a time of which the operator was told.
  */
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class TimeTravelTest {
@@ -283,7 +283,7 @@ class TimeTravelTest {
     assertThat(status.exitCode()).isEqualTo(11);
     assertThat(List.of(up.err(), refused.body(), callOff.body(), status.out()))
         .allSatisfy(
-            text -> assertThat(text).contains("gone back", "backup restore", "compare --accept"));
+            text -> assertThat(text).contains("rolled back", "backup restore", "compare --accept"));
   }
 
   private void restore() throws Exception {

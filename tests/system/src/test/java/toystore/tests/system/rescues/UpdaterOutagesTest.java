@@ -45,7 +45,7 @@ class UpdaterOutagesTest {
 
   @Test
   @DisplayName(
-      "The follower outlasts a silent host, a silent bucket, new certificates and an archive")
+      "The continuous backup outlasts a silent host or bucket, new certificates and an archive")
   void outlasts() throws Exception {
     Path log = temp.resolve("follower.log");
     String settings = temp.resolve("store.yaml").toString();

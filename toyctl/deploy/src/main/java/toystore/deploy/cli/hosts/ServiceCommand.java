@@ -133,9 +133,10 @@ public final class ServiceCommand {
         names = "--backups",
         paramLabel = "DIR",
         description =
-            "Keep a copy in this directory or in s3://BUCKET/PREFIX, which follows the store every"
-                + " second. Also make a new backup there every day, keep each for 30 days, and check the newest"
-                + " every week. Default: the place of the installed service, or no backups.")
+            "Keep a copy in this directory or in s3://BUCKET/PREFIX, which follows the"
+                + " store every second. Also make a new backup there every day, keep each for 30"
+                + " days, and check the newest every week. Default: the target of the installed"
+                + " service, or no backups.")
     private @Nullable String backupsOption;
 
     @Option(

@@ -132,8 +132,8 @@ record SystemdUnit(
    */
   private static String continuousBackupUnit(String commands) {
     return """
-    # Written by 'toyctl service install'. The service of the store starts and stops the follower. It
-    # runs as root, so the nodes cannot change the backups.
+    # Written by 'toyctl service install'. The service of the store starts and stops this continuous
+    # backup. It runs as root, so the nodes cannot change the backups.
     [Unit]
     Description=Keep the backup of the toy store up to date
     PartOf=%1$s

@@ -84,7 +84,7 @@ class CallOffServiceTest {
   }
 
   @Test
-  @DisplayName("A store that has gone back neither calls off nor pays out, but repeats a payout")
+  @DisplayName("A rolled-back store neither calls off nor pays out, but repeats a payout")
   void waitsDuringStop() throws Exception {
     for (int i = 0; i < 2; i++) {
       season.confirm(season.reserve("Adult", 1, 3_000, "counter:cash"));

@@ -32,7 +32,7 @@ import toystore.protocol.api.Restore;
 import toystore.sales.order.checkout.CheckoutFeature;
 import toystore.sales.order.payment.ProofCheck;
 
-/** A store whose backups have proved that it has gone back. Ann has order 0, and Bob waits. */
+/** A store whose backups have proved that it was rolled back. Ann has order 0, and Bob waits. */
 class GoneBackTest {
   private static final CheckoutAnswer STOPPED = new CheckoutAnswer.Failed(WentBack.REFUSAL);
   private static final List<Basket.Line> ONE = List.of(new Basket.Line("Adult", 1));

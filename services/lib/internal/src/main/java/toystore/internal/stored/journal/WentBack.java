@@ -36,10 +36,10 @@ public record WentBack(long firstOrder, boolean accepted) implements JournalEntr
    * ways to resume.
    */
   public static final String WHY =
-      "the store has gone back in time, and sells nothing and pays nothing back, because its backups"
-          + " have sales or refunds that it lacks; its operator must either run 'toyctl backup"
-          + " restore' with the moment that 'toyctl status' names, or keep this store with 'toyctl"
-          + " backup compare --accept'";
+      "the store was rolled back and lacks sales or refunds that its backups have, so it"
+          + " has stopped selling and refunding; its operator must either run 'toyctl backup"
+          + " restore' with the restore point that 'toyctl status' names, or keep this store with"
+          + " 'toyctl backup compare --accept'";
 
   /**
    * The error that clients get while sales are stopped. Its status is 503, because that status says
