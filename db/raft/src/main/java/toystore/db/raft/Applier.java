@@ -37,9 +37,9 @@ import toystore.db.raft.core.LogEntry;
 final class Applier {
   /**
    * The maximum total size, in bytes, of the entries that a caller of {@link #applyCommitted}
-   * applies on its own thread. Applying more takes far longer than waking the applier's thread.
-   * Until the JIT compiler has compiled the code, applying a full batch of entries can take longer
-   * than an election timeout.
+   * applies on its own thread. Applying more takes far longer than waking the applier's thread, and
+   * the caller cannot respond to other members in the meantime. Until the JIT compiler has compiled
+   * the code, applying a full batch of entries can take longer than an election timeout.
    */
   private static final long MAX_BYTES_ON_CALLING_THREAD = 8 << 10;
 

@@ -30,8 +30,10 @@ final class CommittedLog implements LogRetention.Segments {
 
   /**
    * Returns the next batch of entries that may be applied, starting at this index. Returns an empty
-   * list if there are no such entries, or if the log starts after this index because the member has
-   * fetched the changes from another member instead.
+   * list if there are no such entries.
+   *
+   * <p>The list is also empty if the log starts after this index. That happens when this member has
+   * skipped entries by fetching the state machine's data from another member.
    */
   List<LogEntry> entriesFrom(long index) {
     return member.read(() -> {

@@ -22,8 +22,8 @@ final class ElectionCampaign {
   /** When the member may request pre-votes again. */
   enum NextAttempt {
     /**
-     * The member may retry soon. The other members may not be listening yet, so the election
-     * timeout was not restarted.
+     * The member may retry without waiting for another election timeout. No other member has
+     * responded, possibly because the other members are still starting.
      */
     SOON,
 

@@ -17,7 +17,11 @@ import toystore.db.raft.core.Raft;
 final class ElectionTimer implements Closeable {
   private static final System.Logger LOG = System.getLogger(ElectionTimer.class.getName());
 
-  /** Members that start together usually begin to listen within this time of each other. */
+  /**
+   * The time after its start during which this member assumes that the other members may still be
+   * starting. Members that are started together usually open their ports within this time of each
+   * other.
+   */
   private static final long START_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** The time between two pre-votes while the other members may still be starting. */
@@ -146,11 +150,14 @@ final class ElectionTimer implements Closeable {
   }
 
   /**
-   * Returns how many more nanoseconds this member waits after its election timeout has passed, in
-   * case the leader is only slow. {@link Patience} supplies this extra time while machines are
-   * overloaded. The wait is measured from the leader's last message or from the last change of the
-   * term, whichever is later, so the winner of an election gets the same time to send its first
-   * message. A member that has seen neither event since it started does not wait.
+   * Returns how many more nanoseconds this member waits before it starts an election, although its
+   * election timeout has passed. While machines are overloaded, {@link Patience} adds extra time to
+   * the timeout, because the leader may only be slow.
+   *
+   * <p>The extended timeout begins with the leader's last message or with the last change of the
+   * term, whichever is later. So a newly elected leader also gets the extra time to send its first
+   * message. If this member has neither heard from a leader nor changed its term since it started,
+   * it does not wait.
    */
   private long patienceLeft(long now) {
     long sinceLeader = raft.nanosSinceLeaderContact(now);

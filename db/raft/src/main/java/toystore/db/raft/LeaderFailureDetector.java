@@ -87,8 +87,8 @@ final class LeaderFailureDetector implements AutoCloseable {
     private void run() throws InterruptedException {
       long pauseMs = 0;
       while (!ended) {
-        // A process that is exiting may still accept one more connection. So reconnect quickly at
-        // first, and then back off.
+        // A process that is exiting may still accept one more connection, so the first attempt may
+        // not be refused yet. Therefore retry quickly at first, and then back off.
         Thread.sleep(pauseMs);
         pauseMs = Math.clamp(2 * pauseMs, MIN_PAUSE_MS, MAX_PAUSE_MS);
         attempts.incrementAndGet();

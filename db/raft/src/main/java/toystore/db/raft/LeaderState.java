@@ -219,8 +219,10 @@ final class LeaderState implements ReplicationSource {
   }
 
   /**
-   * Returns the commit index for a linearizable read on a follower. The result is valid only if the
-   * follower is in this leader's term. The lock of the member must not be held.
+   * Returns the commit index for a linearizable read on a follower. If the leader and this follower
+   * together are a majority, the follower's request itself confirms the leadership, and the future
+   * completes at once. The follower may therefore use the result only if it is in this leader's
+   * term. The lock of the member must not be held.
    */
   CompletableFuture<Long> commitIndexForFollower(String follower) {
     Long commitIndex =

@@ -95,7 +95,10 @@ final class LeadershipMonitor implements AutoCloseable {
     node.learnMembers();
   }
 
-  /** Whether this leader and the followers that respond and keep up are a majority. */
+  /**
+   * Returns whether a majority of the group keeps up with the Raft log. The leader counts itself,
+   * and each follower that has responded recently and has all committed entries.
+   */
   private static boolean majorityKeepsUp(GroupView view) {
     long upToDate =
         view.followers().values().stream()

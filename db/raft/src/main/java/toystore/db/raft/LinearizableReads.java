@@ -104,9 +104,9 @@ final class LinearizableReads {
       throw new IOException("no other leader is known");
     }
     CommitIndexResponse response = client.commitIndex(leader);
-    // The leader may count this member's request toward the majority that confirms its leadership.
-    // That is correct only if this member was in the leader's term after the barrier began, so
-    // compare the terms.
+    // Before the leader answers, a majority must confirm that it still leads. The leader may count
+    // this member's request as one of these confirmations. Such a confirmation is valid only if
+    // this member was in the leader's term after the barrier began, so compare the terms.
     if (!response.leads() || response.term() != view.term()) {
       throw new IOException(leader.name() + " no longer leads");
     }

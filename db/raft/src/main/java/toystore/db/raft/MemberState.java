@@ -70,7 +70,7 @@ final class MemberState {
   /**
    * Creates the state of a member that has not started.
    *
-   * @param appliedIndex index of the last entry that the replicated state contains
+   * @param appliedIndex index of the last entry whose changes the state machine contains
    */
   MemberState(
       LogGroup group,

@@ -49,8 +49,8 @@ final class RaftRpcHandler implements RpcHandler {
   private final Patience patience;
 
   /**
-   * Held while a leader's entries are appended and synced, while the log is changed to continue
-   * after an installed state, and while the log is closed.
+   * The lock that is held while a leader's entries are appended and synced, and while the log is
+   * closed. It is also held in {@link #stateInstalled}, which may empty the log.
    */
   private final ReentrantLock appendLock;
 
@@ -113,7 +113,8 @@ final class RaftRpcHandler implements RpcHandler {
   }
 
   /**
-   * Informs the leader that this member is busy, if it writes or applies the leader's entries.
+   * Tells the leader that this member is alive but busy, if this member is currently writing or
+   * applying the leader's entries.
    *
    * @return whether this member is busy
    */

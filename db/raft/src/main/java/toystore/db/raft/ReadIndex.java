@@ -39,7 +39,7 @@ final class ReadIndex {
   private final ReadRounds<Read> rounds;
   private long announcedCommitIndex = -1;
 
-  /** Creates an instance without reads for a new leader with this name. */
+  /** Creates the instance for a newly elected leader, whose name is {@code leader}. */
   ReadIndex(Raft raft, String leader) {
     this.raft = raft;
     this.rounds = new ReadRounds<>(raft.members(), leader);
@@ -82,12 +82,14 @@ final class ReadIndex {
 
   /**
    * Returns whether a follower that asks for the commit index may get it without waiting for a
-   * round. That is so if the leader and this follower together are a majority.
+   * round. That is so if the leader and this follower together are a majority. The lock of the
+   * member must be held.
    *
-   * <p>If the result is true and the commit index has advanced since the last round started, this
-   * method starts a round anyway, so that the leader's next request carries the new commit index to
-   * the followers at once. Without that request, the follower's read would have to wait for the
-   * next heartbeat. The lock of the member must be held.
+   * <p>Before the follower can read, it must apply the entries up to that index. It does so only
+   * after an AppendEntries request has told it that they are committed. So if the result is true
+   * and the commit index has advanced since the last round started, this method starts a round
+   * anyway. The round makes the leader send a request at once, and the follower's read does not
+   * have to wait for the next regular heartbeat.
    */
   boolean announceTo(String follower) {
     if (!rounds.isMajorityWith(follower)) {

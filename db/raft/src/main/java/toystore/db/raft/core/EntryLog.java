@@ -29,8 +29,8 @@ public interface EntryLog {
 
   /**
    * Removes all entries, and makes this position the base. This method is called after the member
-   * has fetched data from another member that contain the changes of all entries up to the new
-   * base.
+   * has skipped entries by fetching the state machine's data from another member. These data
+   * contain the changes of all entries up to the new base.
    *
    * <p>The skipped entries may have changed the members of the group. So an implementation that
    * records member lists must first record that the list at the new base is unknown ({@link

@@ -57,8 +57,9 @@ public record LogEntry(long term, long index, byte[] encoded, int commandStart) 
 
   /**
    * Like {@link #segmentHeader(long, long)}, but the header also stores the segment's secret. The
-   * secret is a random number that distinguishes the segment's real sync marks from similar bytes
-   * in a command (see {@code SyncMark}).
+   * secret is a random number that masks the segment's sync marks, so that the bytes of a command
+   * cannot imitate a mark. A sync mark records up to which index the log was durable (see {@code
+   * SyncMark}).
    */
   public static LogEntry segmentHeader(long term, long index, long secret) {
     return encode(

@@ -41,9 +41,9 @@ public final class MemberChanges {
   }
 
   /**
-   * Makes this member accept messages from another member that is not in this member's lists yet.
-   * This is needed if this member's log is behind: the leader that must send the missing entries
-   * may itself have been added by one of these entries.
+   * Makes this member accept messages from another member, even if its member lists do not contain
+   * that member yet. This is needed if this member's log is behind. One of the missing entries may
+   * have added the current leader to the group, and only the leader can send these entries.
    */
   public void introduce(Member member) {
     membership.introduce(member);
@@ -120,12 +120,13 @@ public final class MemberChanges {
   }
 
   /**
-   * Answers another member's question for the member list that was in effect at a committed entry.
-   * Returns null if this member cannot be sure of that list.
+   * Returns the group's first member list and the list that was in effect at a committed entry, for
+   * another member that has asked for them. Returns null if this member cannot be sure of these
+   * lists.
    *
    * <p>This member can answer even if it does not know yet that the entry is committed, as long as
-   * its own log contains the entry. Its log then also matches in all earlier entries (Log Matching,
-   * Raft §5.3).
+   * its own log contains the entry. All earlier entries in its log then equal the committed entries
+   * too (Log Matching, Raft §5.3).
    */
   public @Nullable MemberHistory membersAsOf(LogPosition committed) {
     long index = committed.index();

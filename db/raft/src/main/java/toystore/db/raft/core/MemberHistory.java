@@ -21,9 +21,9 @@ import toystore.db.log.Member;
  */
 public record MemberHistory(List<MemberList> lists) {
   /**
-   * The position of an unknown list that {@link #learn} inserts as a placeholder. Another member's
-   * answer contains only the first list and the requested list, so the lists between these two stay
-   * unknown.
+   * The position at which {@link #learn} inserts an unknown list, directly after the first list.
+   * Another member's answer contains only the first list and the requested list. The inserted list
+   * marks the gap between these two.
    */
   private static final LogPosition FIRST_ENTRY = new LogPosition(0, 0);
 
@@ -128,10 +128,11 @@ public record MemberHistory(List<MemberList> lists) {
     MemberHistory past = truncateFrom(index + 1);
     List<MemberList> later = lists.subList(past.lists().size(), lists.size());
     if (index >= 0 && !later.stream().allMatch(MemberList::isKnown)) {
-      // A later list is unknown, so this member has installed a state and skipped entries. The
-      // skipped entries may include membership changes at or before this index. Known lists between
-      // this index and the unknown list do not rule that out, because their entries may never have
-      // been committed.
+      // An unknown list comes after this index, so this member has skipped entries by installing a
+      // state. The skipped entries may include membership changes at or before this index. That is
+      // possible even if a known list lies between this index and the unknown list. The entry with
+      // that known list may never have been committed, so it does not prove that this member
+      // received the committed entries before it.
       return null;
     }
     past = past.summary();

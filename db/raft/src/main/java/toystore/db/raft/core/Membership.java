@@ -67,9 +67,10 @@ final class Membership {
   }
 
   /**
-   * Drops an unknown (placeholder) list from the end of the recorded lists if the list before it
-   * contains only this member. The only member of a group cannot have missed a membership change,
-   * even if it has lost the end of its log.
+   * Removes an unknown list from the end of the recorded lists, if the list before it contains only
+   * this member. An unknown list is a placeholder for membership changes that this member may have
+   * missed. The only member of a group cannot have missed such a change, even if it has lost the
+   * end of its log.
    */
   private MemberHistory withoutUnknownListIfAlone(MemberHistory recorded) {
     int count = recorded.lists().size();
@@ -151,8 +152,9 @@ final class Membership {
   }
 
   /**
-   * Adopts the address from a new list for each member that was removed earlier and has been added
-   * again with another address. The settings do not contain that new address.
+   * Updates the address of each member that was removed from the group and has been added again
+   * with another address. The new address comes from the list that added the member again, because
+   * the settings do not contain it.
    */
   private void adoptNewAddresses(MemberHistory changed) {
     Map<String, Member> listed = new HashMap<>();
@@ -218,8 +220,10 @@ final class Membership {
   }
 
   /**
-   * Stores the member lists that another member has sent for the position {@code unknown}, if this
-   * member still needs the list at that position. See {@link MemberHistory#learn}.
+   * Stores the member lists with which another member has answered this member's request. Ignores
+   * the answer if this member does not need it any more. See {@link MemberHistory#learn}.
+   *
+   * @param unknown the log position for which this member has requested the member list
    */
   void learn(LogPosition unknown, MemberHistory answer) {
     if (unknown.equals(history.unknownPosition())) {

@@ -230,7 +230,8 @@ public final class Raft {
     electionDeadline = now + NEVER;
     membership.learner(null);
     followers.reset(membership, now);
-    // Entries of earlier terms are committed together with the first entry of this term (§5.4.2).
+    // Append a no-op as the first entry of this term. A leader can commit the entries of earlier
+    // terms only by committing an entry of its own term (§5.4.2).
     firstIndexOfTerm = log.lastIndex() + 1;
     propose(new byte[0]);
   }
@@ -283,8 +284,8 @@ public final class Raft {
             && (!upToDate
                 || (request.lastLog().equals(log.lastPosition()) && self.id() > candidate.id()));
     if (better && !lastElectionFailed) {
-      // Start an election now. The members that would vote for the candidate would also vote for
-      // this member, which is the better candidate.
+      // This member is the better candidate, so let it start its own election now. Every member
+      // that would vote for the sender would also vote for this member.
       electionDeadline = now;
     }
     return upToDate && (!better || lastElectionFailed);
@@ -412,10 +413,11 @@ public final class Raft {
   }
 
   /**
-   * Adapts the log after a fetched state has replaced the state of this member.
+   * Updates the commit index, the term and the log after this member has installed a state. Empties
+   * the log if it does not contain the entry at this position.
    *
-   * @param position position of the last entry that the fetched state contains; this entry is
-   *     committed
+   * @param position position of the last entry whose changes the installed state contains; this
+   *     entry is committed
    */
   public void stateInstalled(LogPosition position, long now) {
     if (position.index() <= commitIndex) {
@@ -432,8 +434,8 @@ public final class Raft {
       membership.afterReset();
       durableIndex = log.lastIndex();
       if (role == Role.CANDIDATE) {
-        // Abandon the election, because its votes are counted against a member list that may be
-        // outdated.
+        // Abandon this member's election. The skipped entries may have changed the members, so the
+        // election might count its votes against an outdated member list.
         role = Role.FOLLOWER;
       }
     }
@@ -489,8 +491,9 @@ public final class Raft {
   }
 
   /**
-   * Whether this member may start an election or lead. A removed member may do so until its removal
-   * is committed, because the group may need it until then (thesis §4.2.2).
+   * Returns whether this member may start an election or lead. A removed member may do so until its
+   * removal is committed, because it may be the only member whose log is up to date enough to win
+   * an election (thesis §4.2.2).
    */
   public boolean mayLead() {
     return membership.current().isKnown()

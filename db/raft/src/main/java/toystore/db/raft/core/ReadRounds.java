@@ -48,7 +48,7 @@ public final class ReadRounds<R> {
 
   private long latest;
 
-  /** Creates an instance without reads for a new leader in a group with these members. */
+  /** Creates the instance for a newly elected leader of a group with these members. */
   public ReadRounds(MemberList members, String leader) {
     this.members = members;
     this.responsesNeeded = responsesNeeded(members, leader);

@@ -6,14 +6,15 @@ import toystore.db.log.LogListener;
 import toystore.db.log.ReplicatedLog;
 
 /**
- * Records whether the service on this member could serve clients if this member led. From that,
- * this class decides whether the member accepts leadership from another member, and whether it
- * gives its own leadership away.
+ * Records whether the service on this member could serve clients if this member led. This class
+ * uses that information to decide whether the member accepts leadership from another member, and
+ * whether it gives its own leadership away. Times are in nanoseconds.
  *
- * <p>A reported change of the ability makes the member accept leadership or give it away only after
- * the change has lasted for some time. This delay keeps leadership from moving after a failure that
- * affects all members, although the members notice the end of that failure at slightly different
- * times. Times are in nanoseconds.
+ * <p>The member gives leadership away only after its service has been unable to serve for some
+ * time. It accepts leadership again only after its service has been able to serve for the same
+ * time. This delay matters after a failure that has affected all members. The members notice the
+ * end of such a failure at slightly different times, and without the delay, leadership would move
+ * to the member that notices it first.
  */
 public final class ServingAbility {
   /**

@@ -145,8 +145,8 @@ public final class RaftLog implements EntryLog, Closeable {
   }
 
   /**
-   * Records that the member list at this position is unknown. The log is about to restart after
-   * this position, and the skipped entries may have changed the members.
+   * Records that the member list at this position is unknown. The log is about to skip all entries
+   * up to this position, and these entries may have changed the members of the group.
    */
   private void forgetMembers(LogPosition base) {
     MemberHistory known = members;

@@ -141,14 +141,16 @@ final class SegmentReader {
   /**
    * Reads the entries after the last damaged record of a segment.
    *
-   * <p>A reader needs the term and the index of its base. If the damage has destroyed no entry, for
-   * example because it lies in a {@link SyncMark}, the base is the entry before the damage.
-   * Otherwise, the term of the destroyed entry is unknown. The first intact entry after the damage
-   * then becomes the base, and is itself left out.
+   * <p>The returned reader needs a base, that is, the term and the index of the entry before its
+   * first entry. If the damage has destroyed no entry, for example because it lies in a {@link
+   * SyncMark}, the base is the entry before the damage. Otherwise, the term of the destroyed entry
+   * is unknown. The first intact entry after the damage then becomes the base, and is itself left
+   * out.
    *
    * <p>The command in a damaged record can contain bytes that look like entries. So this method
-   * trusts a run of consecutive entries only if the run directly follows the segment's header, has
-   * a valid sync mark in or directly before it, or reaches the end of the data.
+   * accepts a run of consecutive entries as real in only three cases: the run directly follows the
+   * segment's header, a valid sync mark lies inside the run or directly before it, or only zeros
+   * follow the run.
    *
    * @param previous the position of the last intact entry before this segment, or null if it is
    *     unknown
@@ -313,8 +315,9 @@ final class SegmentReader {
    * entries that this reader has read.
    */
   SegmentReader copy() throws IOException {
-    // A segment without a secret gets one in the copy. That invalidates the copied sync marks. This
-    // is harmless, because the next mark that is written covers the same entries.
+    // If the original segment has no secret, the copy gets a new secret. The copied sync marks are
+    // not masked with that secret, so readers ignore them. This is harmless, because the next mark
+    // that is appended reports the same entries as durable.
     long next = secret == SyncMark.NO_SECRET ? SyncMark.newSecret() : secret;
     byte[] header = LogEntry.segmentHeader(base.term(), base.index(), next).encoded();
     ByteBuffer copy = ByteBuffer.allocate(MAGIC.length + header.length + index.end() - start);

@@ -34,8 +34,9 @@ final class SyncMark {
   private SyncMark() {}
 
   /**
-   * Returns a new random secret. It is never negative, because this class does not accept a record
-   * with a negative body as a mark.
+   * Returns a new random secret. The secret is never negative, so an index XORed with it is not
+   * negative either. That is required, because this class does not recognize a mark whose stored
+   * number is negative.
    */
   static long newSecret() {
     // The low half of a random UUID contains 62 bits from a secure random number generator.
@@ -60,8 +61,9 @@ final class SyncMark {
   static boolean isBetween(ByteBuffer bytes, int start, int end, long minIndex, long secret) {
     for (int offset = Math.max(0, start); offset < end; offset++) {
       long index = read(bytes, offset) ^ secret;
-      // A real mark's index is below this upper bound, because a file cannot contain more entries
-      // than it has bytes. A mark with a wrong secret decodes to a far higher index.
+      // Accept only a plausible index. A file cannot contain more entries than it has bytes, which
+      // gives the upper bound. An imitated mark lacks the right secret, so it decodes to a far
+      // higher index.
       if (index >= minIndex && index <= minIndex + bytes.limit()) {
         return true;
       }
@@ -69,7 +71,10 @@ final class SyncMark {
     return false;
   }
 
-  /** Returns the body of the mark at this offset, or -1 if no mark starts there. */
+  /**
+   * Returns the index in the mark at this offset, still XORed with the secret. Returns -1 if no
+   * mark starts at this offset.
+   */
   private static long read(ByteBuffer from, int start) {
     return start + BYTES <= from.limit()
             && from.get(start) == BODY_BYTES

@@ -10,17 +10,19 @@ import toystore.db.raft.core.LogEntry;
  * never discard a damaged entry that was synced.
  *
  * <p>A disk writes whole sectors. After a power loss, each sector that was not synced has either
- * its old or its new content, independently of the other sectors. After the last synced entry, the
- * old content is zeros. If only the process was killed, the data end with the first bytes of one
- * write. This class therefore accepts the bytes after the last valid record as unsynced if both of
+ * its old or its new content, independently of the other sectors. The old content after the last
+ * synced entry consists of zeros, because the file is preallocated with zeros. If the process was
+ * killed but the power stayed on, no sector is lost, and at most the last write is cut short.
+ *
+ * <p>This class therefore accepts the bytes after the last valid record as unsynced if both of
  * these conditions hold:
  *
  * <ul>
  *   <li>No later {@link SyncMark} shows that the missing entry was synced. A segment in the older
  *       file format has no sync marks. In such a segment, any later intact entry is taken as
  *       evidence that the missing entry was synced.
- *   <li>The first invalid record looks like an interrupted write: it is zeros from some point to
- *       the end of a sector, or all of its bytes from some point on are missing.
+ *   <li>The first invalid record looks like an interrupted write: it contains only zeros from some
+ *       point to the end of a sector, or all of its bytes from some point on are missing.
  * </ul>
  */
 final class TornTail {
@@ -85,8 +87,9 @@ final class TornTail {
   }
 
   /**
-   * Returns whether the data end before this offset, or whether a whole sector between the last
-   * valid record and this offset contains only zeros.
+   * Returns whether some bytes before this offset appear never to have been written. That is so if
+   * the last non-zero byte of the file comes too early to reach the offset, or if a whole sector
+   * between the last valid record and the offset contains only zeros.
    */
   private boolean lacksBytesBefore(int end) {
     return dataEnd < end || losesSectorBefore(end);
@@ -134,9 +137,10 @@ final class TornTail {
   }
 
   /**
-   * Returns whether the record lacks only the last bytes of its checksum, and the checksum bytes
-   * that are present do not match the record. An interrupted write can cause this only if a sector
-   * of the record was lost too, so this method returns false in that case.
+   * Returns whether a record that is cut off inside its checksum is damaged. The record is damaged
+   * if the checksum bytes that are present differ from the checksum that is computed from the
+   * record. After an interrupted write, these bytes would match, unless a sector of the record was
+   * lost too. So this method returns false if such a sector was lost.
    */
   private boolean contradictsItsChecksum(RecordExtent record) {
     if (dataEnd <= record.checksumStart() || losesSectorBefore(record.end())) {

@@ -104,7 +104,8 @@ final class IntactSegments {
   }
 
   /**
-   * Returns the files that are damaged or lie before damage or a gap. The member must not use them.
+   * Returns the segment files that the member must not use: the damaged files, and all files that
+   * precede a damaged file or a gap in the log.
    */
   List<Path> unused() {
     return unused;

@@ -19,8 +19,8 @@ import toystore.db.raft.log.Segment;
 /**
  * The result of checking a member's Raft directory, which contains the member's vote and its Raft
  * log. The directory must be checked before the member starts, because a running member takes part
- * in elections. An election cannot tell a log that has lost its last entries from a log that is
- * merely behind.
+ * in elections. A member that has lost its last entries looks like a member that is merely behind,
+ * and its vote could elect a leader that lacks committed entries.
  *
  * <p>The file {@code raft-meta} contains the term and the vote, {@code raft-members} contains the
  * member lists, and the segment files, whose names begin with {@code log_}, contain the entries.

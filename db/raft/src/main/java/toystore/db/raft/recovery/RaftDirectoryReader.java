@@ -55,8 +55,8 @@ final class RaftDirectoryReader {
               + persistent.term());
     }
     if (!membersFile.exists() && group.changed()) {
-      // The group's members have changed, and every release that can change them writes the members
-      // file. So the file was lost; this is not a directory from an older release.
+      // Older releases wrote no members file, but they could not change the members of a group
+      // either. The members of this group have changed, so the file must have existed and was lost.
       return new RaftDirectory.Damaged(
           "the file that names the members of the group is missing in " + directory);
     }

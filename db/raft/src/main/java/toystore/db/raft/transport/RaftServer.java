@@ -124,8 +124,8 @@ public final class RaftServer implements Closeable {
       RaftConnection.enableKeepAlive(socket);
       Thread thread =
           Thread.ofPlatform().daemon().name("raft-serve").unstarted(() -> serve(socket));
-      // Check after adding the socket. close() may have run before the socket was added, and then
-      // has not closed it.
+      // Check the flag only after adding the socket to the set of connections. If close() ran
+      // before the socket was added, it has not closed the socket, so this method must close it.
       if (!closed) {
         thread.start();
         started = true;

@@ -53,8 +53,8 @@ public interface RpcHandler {
 
   /**
    * Makes this member accept messages from the sender. The server calls this method after it has
-   * accepted a greeting (the first message on a connection), if the sender appears in the current
-   * member list of its own greeting.
+   * accepted a greeting, which is the first message on a connection. It does so only if the
+   * greeting lists the sender as a current member of the group.
    */
   void introduce(Member sender);
 
