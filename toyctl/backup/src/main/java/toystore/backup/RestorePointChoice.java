@@ -90,7 +90,7 @@ public record RestorePointChoice(BackupDirectory directory) {
     } catch (IOException e) {
       throw new ToyctlException(
           ExitCode.FAILED,
-          "backups in " + directory.path(),
+          name == null ? "backups in " + directory.path() : "backup " + name,
           FailureText.reasonWithPath(e),
           "toyctl backup list --dir OTHER_DIRECTORY",
           e);

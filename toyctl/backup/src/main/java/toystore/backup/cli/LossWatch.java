@@ -1,6 +1,7 @@
 package toystore.backup.cli;
 
 import java.io.IOException;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,6 +55,8 @@ public record LossWatch(CommandContext context, BackupDirectory directory, boole
    * take long to read.
    */
   private static final Duration COMPARISON_TIMEOUT = Duration.ofMinutes(5);
+
+  private static final String NOT_COMPARED = "the store was not compared with its backups: ";
 
   /**
    * The result of a comparison.
@@ -112,9 +115,10 @@ public record LossWatch(CommandContext context, BackupDirectory directory, boole
                 try (var directory = new BackupDirectory(Path.of(folder), _ -> {})) {
                   answered.set(!directory.all().isEmpty());
                   var _ = new LossWatch(context, directory, false).warn(context.output()::warn);
-                } catch (IOException | InterruptedException _) {
-                  // Nothing to clean up: the directory is closed already. If this thread was
-                  // interrupted, the code below warns that the comparison was given up.
+                } catch (ClosedByInterruptException | InterruptedException _) {
+                  // The code below has interrupted this thread, and warns that it has given up.
+                } catch (IOException e) {
+                  context.output().warn(NOT_COMPARED + FailureText.reasonWithPath(e));
                 }
               }
             });
@@ -151,9 +155,7 @@ public record LossWatch(CommandContext context, BackupDirectory directory, boole
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
-      warnings.accept(
-          directory.shown(
-              "the store was not compared with its backups: " + FailureText.reasonWithPath(e)));
+      warnings.accept(directory.shown(NOT_COMPARED + FailureText.reasonWithPath(e)));
       return false;
     } finally {
       notes().compared();

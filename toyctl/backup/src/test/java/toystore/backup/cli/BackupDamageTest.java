@@ -236,4 +236,16 @@ class BackupDamageTest extends FakeBackupSource {
     assertThat(result.err()).contains("has other stock", bad.name());
     assertThat(result.exitCode()).isEqualTo(leads ? ExitCode.VERIFICATION_FAILED : ExitCode.OK);
   }
+
+  @Test
+  @DisplayName("The error for a cut manifest outside the target names that manifest")
+  void cutManifestElsewhere() throws Exception {
+    Path moved = Files.move(create().directory(), directory.resolve("moved"));
+    Path manifest = Files.writeString(moved.resolve("manifest.json"), "{");
+
+    CliHarness.Result result = backup("check", moved.toString());
+
+    assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
+    assertThat(result.err()).contains(manifest + ": ").doesNotContain(backups().toString());
+  }
 }

@@ -3,13 +3,12 @@ package toystore.runtime.cluster;
 import static toystore.internal.call.Call.NOTHING;
 
 import java.io.IOException;
+import java.lang.module.ModuleDescriptor.Version;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import toystore.internal.call.Encoded;
@@ -71,8 +70,8 @@ public record ReleaseCheck(StoreConfig config, NodeCaller caller) {
         return false;
       }
       if (status.has("release")) {
-        return Arrays.compare(numbers(status.path("release").asString("")), numbers(RELEASE_BEFORE))
-            < 0;
+        Version release = Version.parse(status.path("release").asString(""));
+        return release.compareTo(Version.parse(RELEASE_BEFORE)) < 0;
       }
       // The answer contains no release. So the node either runs release 1.3.0 or older, or is a
       // replica that is still starting and has not joined its group. Only the first case is too
@@ -85,9 +84,5 @@ public record ReleaseCheck(StoreConfig config, NodeCaller caller) {
     } catch (ExecutionException | IOException _) {
       return false;
     }
-  }
-
-  private static int[] numbers(String release) {
-    return Stream.of(release.split("[.]")).mapToInt(Integer::parseInt).toArray();
   }
 }

@@ -52,7 +52,14 @@ class ReleaseCheckTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1.5.0, true", "1.10.0, true", "2.0.0, false", "2.1.0, false", "10.0.0, false"})
+  @CsvSource({
+    "1.5.0, true",
+    "1.10.0, true",
+    "2.0.0, false",
+    "2.1.0, false",
+    "10.0.0, false",
+    "2.2.0-rc1, false"
+  })
   @DisplayName("One request tells whether a node is older than the release before")
   void comparesToldReleases(String release, boolean tooOld) throws InterruptedException {
     var told = new ReleaseCheck.Told("catalog", config.cluster(), release);

@@ -50,16 +50,23 @@ public final class BackupFiles {
   public static BackupFiles open(Path directory) throws IOException {
     Path file = directory.resolve(MANIFEST);
     byte[] bytes = MANIFEST_INPUT.bytes(file);
+    try {
+      return new BackupFiles(directory, parse(bytes));
+    } catch (IOException e) {
+      throw new IOException(file + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static BackupManifest parse(byte[] bytes) throws IOException {
     JsonNode format = Json.tree(bytes).path("format");
     if (format.asInt(0) < 1 || format.asInt() > BackupManifest.FORMAT) {
       throw new IOException(
-          file
-              + " has the format "
+          "the backup has the format "
               + format.asString("of another program")
               + ", but this version of the store reads only format 1 to "
               + BackupManifest.FORMAT);
     }
-    return new BackupFiles(directory, Json.fromJson(bytes, BackupManifest.class));
+    return Json.fromJson(bytes, BackupManifest.class);
   }
 
   /** Opens a backup whose own manifest is damaged, and uses the given manifest instead. */
