@@ -52,18 +52,18 @@ public final class FrontendMain {
     tokens.guard(routes, node, leaders.caller());
     AddOns.find(RehearsalAddOn.class).start(node, leaders.caller(), status::isReady, routes);
     node.serving().serve(routes, status);
-    // Registered after the server, because parts stop in reverse order. The event streams must end
-    // before the server stops.
+    // Register the pages after the server, so that their event streams end before the server stops.
+    // The node stops its parts in reverse order of registration.
     node.onStop("streams", pages);
-    // The cache's lease starts last, because it may exist only while the server accepts the
-    // catalog's cache invalidations.
+    // Start the cache's lease last. While this front end has a lease, the catalog sends it cache
+    // invalidations, so the server must already be running.
     products.startLease(node, leaders.catalog());
   }
 
   /**
    * Creates the {@link Entrance}, which limits the number of new purchases and checkouts that are
-   * in progress at once. A higher limit would not increase sales, and all other requests would wait
-   * longer.
+   * in progress at once. A higher limit would not raise the throughput of sales, and would make all
+   * other requests wait longer.
    */
   private static Entrance entrance(StoreConfig config) {
     return new Entrance(

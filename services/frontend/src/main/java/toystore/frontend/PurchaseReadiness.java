@@ -18,15 +18,18 @@ final class PurchaseReadiness implements AutoCloseable {
   private static final Duration INTERVAL = Duration.ofMillis(500);
 
   /**
-   * The shortest time between two probes of the order leader, which makes every second check probe
-   * it. An idle front end has no other traffic with that leader. The catalog needs no such
-   * interval, because the renewals of the cache's lease already show that it answers.
+   * The shortest time between two probes of the order leader. Checks run every 500 ms, so only
+   * every second check probes that leader. This keeps an idle front end quiet, because the probes
+   * are its only traffic with that leader.
+   *
+   * <p>Probes of the catalog need no such limit. They are skipped if the catalog has just answered
+   * another call, and the cache regularly calls it to renew its lease.
    */
   private static final Duration ORDERS_INTERVAL = Duration.ofMillis(750);
 
   /**
-   * How long a probe waits for a leader's answer. A shorter silence may only mean that the leader
-   * or this front end is slow.
+   * How long a probe waits for a leader's answer. With a shorter timeout, a slow leader or a slow
+   * front end could be mistaken for a failed leader.
    */
   private static final Duration PATIENCE = Duration.ofMillis(1_500);
 

@@ -3,7 +3,8 @@ package toystore.rehearsal;
 /**
  * A reason why a rehearsal (a simulated sale that warms up the JVMs) must not run now.
  *
- * @param reason a clause that completes a message ending in "because"
+ * @param reason the reason in words that can follow "because" in a message, such as "the machine is
+ *     busy or slow"
  */
 record Objection(Kind kind, String reason) {
   static final Objection SLOW_MACHINE = new Objection(Kind.SLOW, "the machine is busy or slow");

@@ -57,8 +57,9 @@ public final class Rehearsal implements AutoCloseable {
       RehearsalCopy.LONGEST.minus(MARGIN_BEFORE_OPENING);
 
   /**
-   * The start of the range from which a rehearsal picks its base port. It lies above the ephemeral
-   * ports that Linux uses for outgoing connections. The manual documents this range.
+   * The lowest base port of a rehearsal. Each rehearsal picks a random base port, from which the
+   * temporary copies of the nodes derive their ports. These ports lie above the ephemeral ports
+   * that Linux uses for outgoing connections. The manual documents their range.
    */
   private static final int FIRST_PORT_BASE = 61_000;
 
@@ -75,9 +76,10 @@ public final class Rehearsal implements AutoCloseable {
   private final Thread thread;
 
   /**
-   * Whether this front end claims the right to rehearse, which only one front end may do at a time.
-   * It is set before the final check of the other front ends. So if two front ends claim at once,
-   * at least one of them sees the other's claim and backs off.
+   * Whether this front end claims the right to rehearse. Only one front end may rehearse at a time.
+   * A front end first sets this flag, and then asks the other front ends once more whether they
+   * have set theirs. So if two front ends claim at once, at least one of them sees the other's
+   * claim and backs off.
    */
   private volatile boolean claimsRehearsal;
 
@@ -147,7 +149,8 @@ public final class Rehearsal implements AutoCloseable {
 
   private void run() throws InterruptedException {
     while (true) {
-      // Add jitter, so that two front ends that have both backed off do not collide again.
+      // Add jitter. Two front ends that want to rehearse at the same time may both back off, and
+      // should then try again at different times.
       long pause = POLL.toMillis() - ThreadLocalRandom.current().nextLong(500);
       var _ = demands.tryAcquire(pause, TimeUnit.MILLISECONDS);
       checks.run(this::attemptIfDue);
@@ -207,8 +210,9 @@ public final class Rehearsal implements AutoCloseable {
   }
 
   /**
-   * Runs one rehearsal to its end, and returns null. Returns an objection instead if the catalog
-   * does not answer or the time of the next opening rules a rehearsal out.
+   * Runs one rehearsal to its end, and returns null. Returns an objection instead, without
+   * rehearsing, if the catalog does not answer or a sale opens in a few seconds. An automatic
+   * rehearsal also gets an objection if no sale opens soon.
    */
   private @Nullable Objection rehearse(StoreConfig config, RehearsalWatch watch, int portBase)
       throws InterruptedException {

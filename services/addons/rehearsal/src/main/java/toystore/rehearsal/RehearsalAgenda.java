@@ -27,8 +27,8 @@ final class RehearsalAgenda {
   static final int OWN_ATTEMPTS = 3;
 
   /**
-   * The largest number of rehearsals until the front end restarts. There is a limit because each
-   * rehearsal leaks one thread of Helidon in each node.
+   * The largest number of rehearsals that a front end runs between two restarts. There is a limit
+   * because each rehearsal leaks one thread of Helidon, the HTTP server, in each node.
    */
   static final int ALL_ATTEMPTS = 20;
 
@@ -179,8 +179,8 @@ final class RehearsalAgenda {
   synchronized boolean report(RehearsalState now) {
     requests += now.requests() - state.requests();
     if (!now.phase().hasThrowawayStore()) {
-      // The JVM keeps its compiled code, so after one complete rehearsal no automatic rehearsal is
-      // needed. A shortened rehearsal that an operator has requested is not enough.
+      // The JVM keeps its compiled code, so turn off automatic rehearsals once a rehearsal of full
+      // length has finished. If an operator has requested a shorter rehearsal, they stay on.
       boolean whole = demanded == null || demanded.equals(RehearsalState.LONGEST);
       automatic &= !(now.phase() == Phase.FINISHED && whole) && ownAttempts < OWN_ATTEMPTS;
       end(now);

@@ -17,8 +17,9 @@ final class RehearsalPace {
   static final int BUYERS = 32;
 
   /**
-   * How long the buyers may send requests after a check without an objection. If the next check
-   * takes longer to come, the machine is slow, so the buyers stop.
+   * How long the buyers may send requests after a check that found no reason to pause (no {@link
+   * Objection}). If the next check does not come within this time, the machine is slow, so the
+   * buyers stop.
    */
   static final Duration PERMIT = Duration.ofMillis(300);
 
@@ -42,9 +43,9 @@ final class RehearsalPace {
   }
 
   /**
-   * Records the result of a check. Without an objection, one more buyer is allowed. Any objection
-   * pauses all buyers, and an objection of the kind {@code SLOW} also halves their number, as in
-   * TCP's congestion control.
+   * Records the result of a check. If the check found no objection to the rehearsal, one more buyer
+   * is allowed. Any objection pauses all buyers, and an objection of the kind {@code SLOW} also
+   * halves their number, as in TCP's congestion control.
    */
   void checked(@Nullable Objection objection) {
     long now = clock.getAsLong();

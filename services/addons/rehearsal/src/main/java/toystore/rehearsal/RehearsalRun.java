@@ -13,15 +13,16 @@ import toystore.internal.message.RehearsalState.Phase;
  */
 final class RehearsalRun {
   /**
-   * The longest pause, after which the rehearsal is given up. During a pause, the idle copies still
-   * use heap and a little CPU time. They are kept for this long because starting them again takes
-   * seconds, and heap too.
+   * The longest pause, after which the rehearsal is given up. There is a limit because the idle
+   * copies of the nodes still use heap and a little CPU time during a pause. The limit is not
+   * shorter because starting the copies again would take seconds, and would need heap too.
    */
   static final Duration LONGEST_PAUSE = Duration.ofSeconds(15);
 
   /**
    * The number of successful requests after which a rehearsal ends. This many requests are enough
-   * to warm up the code. On a fast machine, the limit bounds the files and the heap of the copies.
+   * to warm up the code. Without the limit, a fast machine would run many more requests, and the
+   * copies of the nodes would need more disk space and heap.
    */
   static final long MOST_REQUESTS = 100_000;
 

@@ -30,9 +30,10 @@ final class RehearsalWatch {
   static final Duration INTERVAL = Duration.ofMillis(100);
 
   /**
-   * The threshold at which the machine is too slow for a rehearsal. It is compared with the extra
-   * time that {@link Patience} adds to timeouts on an overloaded machine. Reaching it takes eight
-   * runnable threads per core or several long delays, and a rehearsal alone causes neither.
+   * The threshold at which the machine is too slow for a rehearsal. {@link Patience} adds extra
+   * time to timeouts on an overloaded machine, and the machine counts as too slow when this extra
+   * time reaches the threshold. That takes eight runnable threads per core, or several long delays
+   * of threads or responses. A rehearsal alone causes neither.
    */
   static final Duration SLOW = Duration.ofMillis(1_200);
 
@@ -43,8 +44,9 @@ final class RehearsalWatch {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   /**
-   * The number of checks without an objection that are needed before a rehearsal begins. If this
-   * many checks find an objection first, the rehearsal is postponed.
+   * The number of checks that must find no {@link Objection} before a rehearsal begins. The checks
+   * that find an objection are counted separately. If their count reaches this number first, the
+   * rehearsal is postponed.
    */
   private static final int CHECKS_FOR_CALM = 10;
 
@@ -165,8 +167,8 @@ final class RehearsalWatch {
       if (!(e.getCause() instanceof RefusedCallException)
           && node.role() == Role.FRONTEND
           && !answered.contains(node)) {
-        // This front end has never answered, so it is assumed to be stopped. It serves no buyers,
-        // and must not prevent the rehearsal.
+        // The other front end has never answered a check, so assume that it is stopped. It then
+        // serves no buyers, and must not prevent the rehearsal.
         others.remove(node);
         return null;
       }

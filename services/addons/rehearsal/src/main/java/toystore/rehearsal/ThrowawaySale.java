@@ -34,8 +34,9 @@ final class ThrowawaySale implements RehearsalRun.Sale {
   private static final Duration PERMISSION_POLL = Duration.ofMillis(50);
 
   /**
-   * The delay between starting two copies. A copy cannot be paused while it starts, so few copies
-   * should be starting at once in case real buyers arrive.
+   * The delay between starting the copies of two nodes. If real buyers arrive, the rehearsal
+   * pauses, but a copy that is starting cannot be paused. The delay keeps the number of copies that
+   * are starting at once small.
    */
   private static final Duration BETWEEN_STARTS = Duration.ofMillis(300);
 

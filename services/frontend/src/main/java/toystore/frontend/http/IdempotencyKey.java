@@ -77,8 +77,8 @@ public final class IdempotencyKey {
   }
 
   /**
-   * Returns the name of the client whose request this thread serves, which is the owner of the
-   * request's key. All unidentified clients share the name {@link KeyIds#ANONYMOUS}.
+   * Returns the name of the client whose request this thread serves. The request's idempotency key
+   * belongs to this client. All unidentified clients share the name {@link KeyIds#ANONYMOUS}.
    */
   public static String owner() {
     IdentifiedClient client = IdentifiedClient.current();
@@ -87,8 +87,11 @@ public final class IdempotencyKey {
 
   /**
    * Adds a header that marks the response as a replay if the client has sent this request before,
-   * and returns whether it added the header. A request without a key is never marked: if the leader
-   * has seen its id before, the cause was an internal retry of this front end.
+   * and returns whether it added the header.
+   *
+   * <p>A request without a key is never marked, because it gets a fresh id each time the client
+   * sends it. The leader can have seen that id before only because this front end has retried the
+   * request internally.
    *
    * @param replayed whether the leader has seen the request's id before
    */

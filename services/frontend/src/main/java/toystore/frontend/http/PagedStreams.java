@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 import toystore.internal.http.ApiException;
 
 /**
- * Serves event streams for which the front end reads pages of events separately for each client.
+ * Serves streams of server-sent events. The front end reads the events page by page, separately for
+ * each client.
  */
 public interface PagedStreams {
   /**
@@ -18,8 +19,8 @@ public interface PagedStreams {
   Handler paged(Function<ServerRequest, Source> sources, int pageSize);
 
   /**
-   * Reads the events after a cursor. The cursor null means the beginning, and "now" means the
-   * current end.
+   * Reads the events after a cursor. A null cursor means the first event, and the cursor "now"
+   * means the position after the newest event.
    */
   @FunctionalInterface
   interface Source {

@@ -5,8 +5,8 @@ import toystore.internal.http.ApiException;
 /** The outcome of one attempt to send a request to a leader. */
 public sealed interface Attempt<A> {
   /**
-   * The leader has given its final answer. This answer also holds for all earlier attempts of the
-   * request.
+   * The leader has given its final answer. This answer is the outcome of the whole request,
+   * including all its earlier attempts.
    */
   record Decided<A>(A answer) implements Attempt<A> {}
 
@@ -17,9 +17,9 @@ public sealed interface Attempt<A> {
   record Undecided<A>(String why) implements Attempt<A> {}
 
   /**
-   * A node has refused to process this attempt, and will probably refuse the next attempt too. The
-   * request may still have had an effect, because the same message may have reached an earlier
-   * leader.
+   * A node has refused to process this attempt, for example because it is not upgraded yet, and
+   * will probably refuse the next attempt too. The request may still have had an effect: the front
+   * end may have sent the same message to a previous leader before it tried this node.
    */
   record Refused<A>(String why) implements Attempt<A> {}
 }

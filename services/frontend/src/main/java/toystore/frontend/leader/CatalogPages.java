@@ -31,7 +31,10 @@ import toystore.settings.StoreConfig;
 public final class CatalogPages implements AutoCloseable {
   private static final int LANES = 2;
 
-  /** The maximum number of pages in a batch, which bounds the memory that the pages occupy. */
+  /**
+   * The maximum number of queued queries that one thread fetches as a batch. The limit bounds the
+   * memory that the fetched pages occupy.
+   */
   private static final int MAX_PAGES = 16;
 
   /**

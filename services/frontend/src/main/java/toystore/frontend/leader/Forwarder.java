@@ -65,9 +65,9 @@ public final class Forwarder<R, A> implements AutoCloseable {
     try {
       return attempts.repeat(request, key != null, deadline);
     } finally {
-      // Let the next request with this key proceed only when the last attempt has completed. That
-      // attempt can outlive the deadline, because its batch stays in flight while another request
-      // in the batch has time left.
+      // Let the next request with this key proceed only when this request's last attempt has
+      // completed. That can be after this request's deadline, because the attempt is part of a
+      // batch, and a batch stays in flight until the latest deadline of its requests.
       var _ = attempts.last.whenComplete((_, _) -> endTurn.run());
     }
   }

@@ -73,8 +73,8 @@ public final class LeaderMetrics implements LeaderObserver {
       failoverGap.record(waited);
     }
     reachedBefore = true;
-    // Convert the number here. To format it, the logger would load the JDK's locale data, which
-    // would delay this purchase.
+    // Pass the number to the logger as a string. To format a number, the logger would load the
+    // JDK's locale data, which would delay the purchase that this thread serves.
     String millis = Long.toString(waited.toMillis());
     LOG.log(Level.INFO, "the first purchase that {0} answered took {1} ms", leader, millis);
   }

@@ -8,11 +8,12 @@ import toystore.internal.message.NodeReply;
 import toystore.node.http.ContentTag;
 
 /**
- * The catalog's reply to a query for a page, with the values that are expensive to derive from it.
+ * The catalog's reply to a query for a page of products or pools, with the values that are
+ * expensive to derive from it.
  *
- * <p>The thread that fetches the pages also derives these values. This slows fetching down, so
- * pages cannot arrive faster than the front end sends them to clients, and do not pile up in
- * memory.
+ * <p>The thread that fetches the pages derives these values too, which deliberately slows it down.
+ * Pages therefore cannot arrive faster than the front end sends them to clients, and do not pile up
+ * in memory.
  *
  * @param tag the entity tag (ETag) of the page
  * @param count the number of products or pools in the page

@@ -9,8 +9,8 @@ import toystore.runtime.cluster.ClusterReader;
 import toystore.runtime.cluster.StatusClient;
 
 /**
- * The readers of a front end that need no leader. They read the status of each node, and read
- * orders and restores from any order replica.
+ * The parts of a front end that read from other nodes without needing a leader. They read the
+ * status of each node, and read orders and restores from any order replica.
  */
 public record NodeReaders(ClusterReader statuses, OrderReader orders, RestoreReader restores) {
   /**

@@ -30,23 +30,24 @@ import toystore.settings.Topology.Node;
 /**
  * Sends reads to whichever order replica answers.
  *
- * <p>Any replica can answer correctly. Either it first waits until it has applied all committed
- * Raft entries (the read barrier), or the read returns only orders, which never change.
+ * <p>Any replica can answer correctly. Before it answers, a replica waits until it has applied all
+ * committed Raft entries. This wait is the <em>read barrier</em>. A read that returns only orders
+ * can do without the barrier, because orders never change.
  */
 public final class OrderReader implements AutoCloseable {
   /** If a replica does not answer within this time, the reader asks the next replica. */
   private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(1);
 
   /**
-   * How long a replica that timed out or answered slowly is asked last. A quick answer from the
-   * replica ends this period early.
+   * How long a replica stays at the end of the list of replicas to try, after it has timed out or
+   * answered slowly. A quick answer from the replica ends this period early.
    */
   private static final Duration AVOIDED_FOR = Duration.ofSeconds(5);
 
   private static final long PAUSE_MS = 20;
 
   /**
-   * The largest number of cheap client reads that are sent to one replica at once outside a batch.
+   * The largest number of cheap, unbatched client reads that may be in flight to one replica.
    * Without this limit, many clients could occupy all connections to the replica, and calls to it
    * would time out.
    */
@@ -67,9 +68,10 @@ public final class OrderReader implements AutoCloseable {
   private final Map<String, Bulkhead> cheapReads = new ConcurrentHashMap<>();
 
   /**
-   * The slow or unresponsive replicas by URL, each with the time until which it is asked last. Only
-   * a few costly reads run at once, and without this map each of them would first wait for the
-   * unresponsive replica while the rest are queued.
+   * The slow or unresponsive replicas by URL, each with the time until which reads try it last.
+   * Without this map, a costly read could wait for an unresponsive replica until the timeout. That
+   * would also delay the costly reads that are queued behind it, because only a few may run at
+   * once.
    */
   private final Map<String, Deadline> avoided = new ConcurrentHashMap<>();
 
@@ -104,8 +106,8 @@ public final class OrderReader implements AutoCloseable {
 
   /**
    * Sends a batch of reads to a replica, which is chosen round-robin. With the Ratis engine, the
-   * leader is asked first instead. There a follower's read barrier is a Raft entry that all
-   * replicas write to disk, whereas the leader's barrier needs only a round of heartbeats.
+   * leader is asked first instead, because its read barrier is cheaper. The leader needs only a
+   * round of heartbeats, whereas a follower needs a new Raft entry that all replicas write to disk.
    */
   private NodeReply sendBatch(CallRequest<?, ?> batch, Deadline deadline)
       throws InterruptedException {
@@ -142,9 +144,10 @@ public final class OrderReader implements AutoCloseable {
    * Like {@link #read}, but for a client's query, which is first sent in a batch with other
    * queries.
    *
-   * <p>If the replica replies that the query is too costly for that, the query waits in this front
-   * end, which runs only a few costly reads at once. While it waits, it occupies no connection to a
-   * replica. It is then sent alone. The limit on costly reads also covers {@code conversion}.
+   * <p>A replica answers this first attempt only if the query is cheap. Otherwise it replies that
+   * the query is too costly. The query then waits in this front end, which runs only a few costly
+   * reads at once, and is finally sent alone. While it waits, it occupies no connection to a
+   * replica. A costly read counts as running until {@code conversion} has finished.
    */
   public <A, T> T readForClient(CallRequest<?, A> read, Conversion<A, T> conversion)
       throws Exception {
@@ -166,7 +169,8 @@ public final class OrderReader implements AutoCloseable {
 
   /**
    * Like {@link #read}, but for one of the many reads of a long job. Always asks the same follower
-   * first: its JVM then has the code already compiled, and a follower's pauses delay no purchase.
+   * first. That follower's JIT compiler has then already compiled the code for these reads. A
+   * follower is chosen because purchases do not have to wait if its JVM pauses.
    */
   public <A> A readFromFollower(CallRequest<?, A> read, Deadline deadline)
       throws IOException, InterruptedException {
@@ -207,8 +211,8 @@ public final class OrderReader implements AutoCloseable {
   private NodeReply attempt(String replica, CallRequest<?, ?> read, Deadline deadline)
       throws IOException, InterruptedException {
     Duration timeout = caller.patience().stretch(ATTEMPT_TIMEOUT);
-    // The NodeCaller uses its own timer and exception for a timeout, so detect a timeout by the
-    // elapsed time: an attempt is slow if it takes half of the timeout.
+    // An attempt counts as slow if it takes half of the timeout or more. Measuring the elapsed time
+    // also detects a timeout, which the NodeCaller signals with its own timer and exception.
     Deadline slow = Deadline.in(timeout.dividedBy(2));
     try {
       NodeReply reply =
@@ -216,8 +220,9 @@ public final class OrderReader implements AutoCloseable {
       if (!slow.passed()) {
         avoided.remove(replica);
       } else if (read.call().transport() == Call.Transport.MESSAGE) {
-        // This was a batch, which is cheap to execute. So the replica was slow because it waited
-        // for its read barrier, and the next batch would wait too.
+        // The transport MESSAGE shows that this was a batch of reads, which is cheap to execute. So
+        // the replica was slow because it waited for its read barrier, and the next batch would
+        // wait too.
         avoided.put(replica, Deadline.in(AVOIDED_FOR));
       }
       return reply;

@@ -61,7 +61,7 @@ final class ReadBatches implements AutoCloseable {
     try {
       Batcher<DeadlineItem<Q>, NodeReply> queue = queueOf(read.call());
       if (closed) {
-        // close() has missed this queue if the queue was created after close() ran.
+        // close() may have run before this queue was created, and then has not closed it.
         queue.close();
       }
       NodeReply reply = deadline.await(queue.submit(new DeadlineItem<>(read.value(), deadline)));

@@ -16,11 +16,12 @@ import toystore.protocol.api.Restore;
  */
 public final class RestoreReader {
   /**
-   * How long the list is cached. The cache cannot hide a restore, because stopping, rewriting and
-   * restarting the order replicas takes longer than this.
+   * How long the list is cached. The cached list is never missing a restore, because a restore
+   * stops, rewrites and restarts the order replicas, which takes longer than this.
    *
-   * <p>A client that reads orders can learn of an accepted data loss up to this much later. That is
-   * harmless: the client then still rewinds to the first order number that the loss affects.
+   * <p>An operator can accept a data loss while the store runs, so a client that reads orders can
+   * learn of the loss up to this much later. The delay is harmless, because the client then goes
+   * back to the first order number that the loss affects, and reads again from there.
    */
   private static final Duration CACHE_TIME = Duration.ofMillis(500);
 

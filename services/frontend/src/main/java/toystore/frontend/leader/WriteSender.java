@@ -36,9 +36,9 @@ public abstract class WriteSender<R, A>
       List<R> requests, @Nullable List<OrderProof> proofs, Deadline deadline) throws IOException;
 
   /**
-   * Returns the id under which the leader remembers that it has refused this request, or null if
-   * the request has no such id. The leader uses the id to give a delayed earlier attempt the same
-   * refusal; see {@link Arrivals}.
+   * Returns the id that all attempts of this request share, or null if the request has no such id.
+   * The leader remembers its recent refusals under this id. If it refuses a retry and a delayed
+   * earlier attempt arrives afterwards, it refuses that attempt too; see {@link Arrivals}.
    */
   protected @Nullable UUID repetitionId(R request) {
     return null;
@@ -84,8 +84,9 @@ public abstract class WriteSender<R, A>
         return List.of(new Attempt.Rejected<>(error));
       }
       if (error.status() == 503) {
-        // The cause lasts until a node is upgraded or gets a new certificate. That takes longer
-        // than a client should wait, so report a refusal instead of a failure to retry.
+        // The call will keep failing until a node is upgraded or gets a new certificate. That takes
+        // longer than a client should wait. So return Refused instead of throwing an IOException,
+        // which the Forwarder would retry until the deadline.
         return Collections.nCopies(writes.size(), new Attempt.Refused<>(error.problem().message()));
       }
 

@@ -19,8 +19,9 @@ import toystore.node.rpc.LeaderClient;
 import toystore.settings.StoreConfig;
 
 /**
- * Reads products from the catalog leader, in their published state: the state that readers are
- * allowed to see. Queries that wait at the same time share one call.
+ * Reads products from the catalog leader. The catalog returns the published state of a product,
+ * which leaves out a change until the change is durable and no cache can show the old state.
+ * Queries that wait at the same time share one call.
  */
 public final class CatalogReader implements AutoCloseable {
   private static final int LANES = 2;

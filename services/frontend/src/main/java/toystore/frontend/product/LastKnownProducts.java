@@ -18,8 +18,8 @@ import toystore.settings.CacheSettings;
 
 /**
  * Remembers the last known states of products. With the setting {@code cache.serve-stale}, the
- * front end serves these states, with their age, while the catalog is down. The cache's lease does
- * not cover these states, so the front end never presents them as current.
+ * front end serves these states while the catalog is down. These states may be out of date, so the
+ * front end always reports their age and never presents them as current.
  *
  * <p>The catalog counts as down if two conditions are met: the cache has no valid lease, and a
  * query has failed or has had no answer for a quarter of the lease time. A slow answer alone is not

@@ -83,9 +83,11 @@ final class ProductChangesBody {
   /**
    * Returns whether the previous change in the request adds the product or pool with this name.
    *
-   * <p>If so, a following {@code count} action needs no {@code if_version}, because nothing can be
-   * sold between two changes of one request. If the name was retired before, the client could not
-   * even have read its version.
+   * <p>The action {@code count} sets the stock to a given number. It normally needs the field
+   * {@code if_version}, which makes it fail if the stock has changed since the client read it.
+   * Directly after an add, the field is optional, because nothing can be sold between two changes
+   * of one request. Also, if the add brings back a retired product or pool, the client had no way
+   * to read its version.
    */
   private static boolean hasJustAdded(List<ProductChanges.Change> earlier, String name) {
     return !earlier.isEmpty()

@@ -34,8 +34,9 @@ public final class ProductChangesRoute {
   private static final int MAX_LISTED = 1_000;
 
   /**
-   * How many times as expensive it is to execute a request's changes as to parse its body. The
-   * changes go through the catalog's Raft log, and purchases wait in the meantime.
+   * The cost of executing a request's changes, as a multiple of the cost of parsing its body.
+   * {@link LongBodies} uses it to decide which requests are costly and must wait. The cost is high
+   * because the changes go through the catalog's Raft log, and purchases wait in the meantime.
    */
   private static final int CHANGE_WEIGHT = 8;
 

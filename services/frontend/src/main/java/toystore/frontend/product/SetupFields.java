@@ -14,8 +14,8 @@ import toystore.internal.stored.catalog.SetupField;
 import toystore.protocol.api.PoolUse;
 
 /**
- * Reads the sale setup in a change of a product or pool: the fields for pools, sale times, queues
- * and descriptions.
+ * Reads the sale setup from the JSON object that describes one change of a product or pool. The
+ * sale setup consists of the fields for pools, sale times, queues and descriptions.
  */
 final class SetupFields {
 

@@ -4,8 +4,8 @@ import toystore.internal.http.ApiException;
 import toystore.internal.message.purchase.PurchaseRequest;
 
 /**
- * Executes purchases that have a customer. These purchases count towards per-customer limits, so
- * they are recorded in the journal.
+ * Executes purchases whose request includes a customer id. These purchases count towards
+ * per-customer limits, so they are recorded in the journal.
  */
 @FunctionalInterface
 public interface CustomerPurchases {

@@ -27,7 +27,8 @@ import toystore.node.rpc.LeaderClient;
 import toystore.protocol.api.Restore;
 
 /**
- * Answers the queries for orders, and the queries for restores, in which orders may have been lost.
+ * Answers the queries for orders. Also answers the queries for the store's restores, because a
+ * restore can lose orders.
  */
 public record OrderQueries(
     OrderReader orders, RestoreReader restoreReader, LeaderClient leader, Duration timeout) {
@@ -36,8 +37,9 @@ public record OrderQueries(
 
   /**
    * The response header that warns a client that a restore may have lost orders that the client has
-   * already read. Its value describes the last such restore, as a structured-field dictionary (RFC
-   * 9651 §3.2).
+   * already read. Its value is a structured-field dictionary (RFC 9651 §3.2) with the first lost
+   * order number and the time of the restore. If several restores concern the client, the header is
+   * repeated, and a parser of such dictionaries keeps the values of the last restore.
    */
   private static final HeaderName RESTORED = HeaderNames.create("Restored");
 

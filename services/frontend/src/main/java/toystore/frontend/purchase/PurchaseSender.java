@@ -27,7 +27,7 @@ import toystore.node.rpc.LeaderClient;
 import toystore.settings.StoreConfig;
 
 /**
- * Sends purchases that have no customer to the order leader, in batches, and waits for its
+ * Sends purchases without a customer id to the order leader, in batches, and waits for its
  * decision.
  */
 public final class PurchaseSender implements AutoCloseable {
@@ -100,8 +100,9 @@ public final class PurchaseSender implements AutoCloseable {
 
     /**
      * Returns how long the next batch waits for new purchases from the clients that were just
-     * answered: half the duration of the last batch. Those clients may not buy again, and a longer
-     * wait would then delay other purchases by more than a larger batch saves.
+     * answered: half the duration of the last batch. The wait is kept short because those clients
+     * might not buy again. A longer wait would then cost the queued purchases more time than a
+     * larger batch saves.
      */
     @Override
     public long waitNanosAfter(long batchNanos) {

@@ -20,17 +20,19 @@ public final class TokenPoller implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   /**
-   * The longest timeout of a poll, which applies while the machine is slow. The lease runs from the
-   * start of the poll, so a later answer would leave little of the lease.
+   * The longest timeout of a poll. On a slow machine, the timeout grows from {@link #TIMEOUT} up to
+   * this limit. A longer timeout would be of little use: the lease is counted from the start of the
+   * poll, so it would be almost over when the answer arrives.
    */
   private static final Duration SLOW_TIMEOUT = TokenMessages.LEASE.minus(TIMEOUT);
 
   private static final Duration PAUSE = Duration.ofMillis(500);
 
   /**
-   * The pause when a client or an operator may be waiting for the next poll. That is the case after
-   * a failed poll, after a change of the tokens, and until the order leader has imported the hosts'
-   * initial token files.
+   * The pause between two polls while a client or an operator may be waiting for the next poll.
+   * That is the case after a failed poll and after a change of the tokens. It is also the case in a
+   * new store, until the order leader has copied the initial tokens from the hosts' token files
+   * into its Raft log.
    */
   private static final Duration SHORT_PAUSE = Duration.ofMillis(100);
 
@@ -49,7 +51,8 @@ public final class TokenPoller implements AutoCloseable {
   }
 
   private void step() {
-    // The pause is measured from the start of the poll, because the lease runs from then too.
+    // The pause is measured from the start of the poll, because the lease is counted from the start
+    // of the poll too.
     nextPoll = Deadline.in(PAUSE);
     if (!poll()) {
       nextPoll = Deadline.in(SHORT_PAUSE);

@@ -58,8 +58,9 @@ record Calls(
    * Returns the additional headers of one request: the program's custom headers and the order's
    * proof.
    *
-   * <p>Call this method once, before the first attempt. If the program's supplier ran between two
-   * attempts and threw, its exception would hide that the first attempt may have made a purchase.
+   * <p>Call this method once, before the first attempt, because it runs the program's supplier of
+   * headers, which can throw. If it threw between two attempts, the program would get that
+   * exception, and would not learn that the first attempt may have made a purchase.
    */
   Map<String, String> headers(@Nullable String proof) {
     return HeaderText.headers(ofShop.get(), proof);
@@ -100,8 +101,9 @@ record Calls(
   <T> List<T> report(String path, Class<T> type) throws InterruptedException {
     Map<String, String> headers = headers(null);
     TimeLimit end = TimeLimit.of(timeLimit);
-    // The first request for a report can take seconds, and after a failover the next front end
-    // would start from scratch. So each attempt gets all the time that is left.
+    // A front end can need seconds to compute a report for the first time, and after a failover the
+    // next front end would start from scratch. So each attempt gets all the time that is left,
+    // instead of the usual limit per attempt.
     Transport.Send send = frontEnd -> http().getSlow(frontEnd + path, headers, end.forRequest());
     StoreResult<Page<T>> result =
         transport.sendUntilAnswered(

@@ -23,8 +23,8 @@ public final class Feed {
   private static final System.Logger LOG = System.getLogger(Feed.class.getName());
 
   /**
-   * The size of a response from which more events are probably waiting, so that the next page is
-   * prefetched.
+   * The size from which a response counts as large. After a large response, more events are
+   * probably waiting, so the next page is prefetched.
    */
   private static final int LONG_PAGE_BYTES = 32 << 10;
 
@@ -97,8 +97,8 @@ public final class Feed {
       if (page == null || page.items().isEmpty()) {
         page = calls.get(path, response -> readAheadAndDecode(response, limit));
       }
-      // Even an empty page has a link to the next page. That link replaces the initial cursor "now"
-      // with a fixed cursor.
+      // Even an empty page has a link to the next page. If the reader began with the cursor "now"
+      // (the end of the feed), the cursor in that link replaces "now" with a fixed position.
       after = page.next() == null ? after : page.next();
       return page.items();
     } catch (StoreException e) {

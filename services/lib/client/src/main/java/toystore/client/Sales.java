@@ -111,8 +111,8 @@ public final class Sales {
 
   /**
    * Confirms a checkout, which places its orders. If the store refuses, the refusal is final, so
-   * the caller can refund the payment. The only exception is the reason {@code waiting}, which
-   * means that the checkout is still in its queue.
+   * the caller can refund the payment. Only a refusal with the reason {@code waiting} is not final:
+   * it means that the checkout is still in its queue.
    *
    * @param retryIfExpired whether the store tries to get the units again if the checkout has
    *     expired
@@ -155,8 +155,8 @@ public final class Sales {
   }
 
   /**
-   * Takes back units of an order whose tickets have not been used, and refunds their value. {@link
-   * Tickets#refund} has more options.
+   * Cancels units of an order, and refunds their value. Only units whose tickets have not been used
+   * can be cancelled. {@link Tickets#refund} has more options.
    *
    * @param proof the order's proof, from the answer to the sale; see {@link Tickets}
    * @param restock whether the units can be bought again
@@ -186,8 +186,9 @@ public final class Sales {
    * Reads a page of the orders that took units from a pool when they were placed, even if their
    * products use other pools now.
    *
-   * @param after the {@link Page#next} of the previous page, or the number of the last archived
-   *     order, or null to begin with order 0
+   * @param after the {@link Page#next} of the previous page. For the first page, pass null to begin
+   *     with order 0. If old orders are archived, pass the number of the last archived order
+   *     instead
    */
   public Page<Order> ordersOfPool(String pool, @Nullable String after) throws InterruptedException {
     return calls.get(query("/reports/orders", "pool", pool, "after", after), page(Order.class));

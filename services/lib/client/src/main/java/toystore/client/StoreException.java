@@ -22,9 +22,9 @@ public class StoreException extends RuntimeException {
   }
 
   /**
-   * Returns a suffix for the message with the unknown name or field from the error's field {@code
-   * requested}. Returns an empty string if there is no such name, or the message already contains
-   * it.
+   * Returns a suffix for the message that quotes the name or field that the store did not
+   * recognise. The store sends it in the error's field {@code requested}. Returns an empty string
+   * if the error has no such field, or the message already contains its value.
    */
   private static String subject(StoreResult.Failed<?> failure) {
     if (failure instanceof StoreResult.Refused<?> refused

@@ -24,11 +24,12 @@ import toystore.protocol.api.Ticket;
  * store executes a write at most once for each key. If an admission is refused, {@link
  * Refusal#ticket} contains the ticket. Thread-safe.
  *
- * <p>After a restore, the store can give the number of a lost order to another buyer's order. So
- * pass the order's proof, which comes with the answer to the sale, to each write and when you list
- * an order's tickets. If the number belongs to a different order, the store then refuses the call
- * with {@link Refusal.Reason#WRONG_ORDER}. If the proof is null and the number may have been
- * reused, a write fails with status 428, and listed tickets have empty codes.
+ * <p>After a restore, the store can give the number of a lost order to another buyer's order. The
+ * order's proof, which comes with the answer to the sale, tells the two orders apart. Pass the
+ * proof to each write, and when you list an order's tickets. If the number belongs to a different
+ * order, the store then refuses the call with {@link Refusal.Reason#WRONG_ORDER}. If the proof is
+ * null and the number may have been reused, a write fails with status 428, and listed tickets have
+ * empty codes.
  */
 public final class Tickets {
   private final Calls calls;

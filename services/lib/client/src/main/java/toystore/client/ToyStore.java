@@ -305,8 +305,8 @@ public final class ToyStore implements AutoCloseable {
     long knownMs = position.restoredMs();
     while (true) {
       List<Order> page = orders(after < 0 ? null : after, limit);
-      // Read the restores after the page. If there is a new restore, the page may be invalid, and
-      // the loop reads it again.
+      // Read the list of restores only after reading the page. If the list has a new restore, the
+      // page may be invalid, and the loop reads the page again.
       long beforeMs = knownMs;
       List<Restore> restores = restores();
       // If the last restore that the caller has seen is missing from the list, the store has since
@@ -374,8 +374,8 @@ public final class ToyStore implements AutoCloseable {
 
   /**
    * Adds the reason {@code out_of_stock} to a refusal with status 409 that has no reason. The store
-   * omits the reason when it refuses a purchase without a customer because the product's own stock
-   * is too low.
+   * omits the reason in only one case: the purchase has no customer id, and the stock of the
+   * product itself (not that of a pool) is too low.
    */
   private static StoreResult.Failed<?> withReason(StoreResult.Failed<?> failure) {
     if (failure instanceof StoreResult.Refused<?> refused

@@ -41,8 +41,8 @@ public final class PageRoutes {
    * Serves the store's page at {@code /}, but only if the header {@code Accept} explicitly lists
    * HTML. Clients of the API get status 404, even if they accept any type.
    *
-   * <p>Staff are redirected to the box office. The store's page collects no payment, and a sale
-   * made there is booked as paid to the online shop.
+   * <p>Staff are redirected to the box office, so that they do not sell on the store's page. That
+   * page takes no payment, and the store would record their sales as paid through the online shop.
    */
   public void store(ServerRequest request, ServerResponse response) {
     response.header(HeaderNames.VARY, "Accept");

@@ -109,9 +109,9 @@ final class ClusterChanges {
     if (now.equals(before == null ? "" : before)) {
       return;
     }
-    // Keep the times of a group's changes ascending, because clients sort changes by time. A new
-    // leader can report a start time that precedes the group's "no-leader" change, which has the
-    // time at which this front end noticed it.
+    // Keep the times of a group's changes ascending, because clients sort changes by time. A
+    // "no-leader" change gets its time only when this front end notices it. So the next leader can
+    // report that it took office before that time.
     long reportedMs =
         leader == null ? firstAnswerMs(state, group.group()) : leaderSinceMs(state, leader);
     long lastMs = leaderChangesMs.getOrDefault(group.group(), Long.MIN_VALUE);
@@ -131,8 +131,9 @@ final class ClusterChanges {
 
   /**
    * Returns the time of the earliest status answer from a member of the group, which is used as the
-   * time of a "no-leader" change. The time of the whole state could be too late: while this front
-   * end waited for a slow member, the other members may already have elected a leader.
+   * time of a "no-leader" change. The timestamp of {@code state} could be too late for this
+   * purpose: while this front end waited for a slow member's status, the other members may already
+   * have elected a leader.
    */
   private static long firstAnswerMs(ClusterState state, Role group) {
     return state.nodes().stream()

@@ -78,8 +78,8 @@ final class EarlierOrders {
     JsonNode newest = Json.tree(sources.read(view.newest(1, false))).path("data");
     long last = newest.isEmpty() ? -1 : newest.get(0).path("number").asLong();
     if (position > last && !restores.isEmpty()) {
-      // The client is ahead of the store, so its position must date from before a restore. Resume
-      // after the last order that the restore has kept.
+      // The client's position is beyond the store's last order, so the client must have read orders
+      // that a restore has lost. Resume after the last order that the restore has kept.
       long kept = restores.getLast().firstOrder() - 1;
       var _ = read(kept, 1);
       return kept;

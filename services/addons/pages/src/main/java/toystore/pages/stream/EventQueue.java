@@ -62,8 +62,8 @@ final class EventQueue implements AutoCloseable {
         return;
       }
       if (bytes > maxBytes) {
-        // The client is too slow. Drop the queued events and accept no later events, so the client
-        // sees no gap and can resume exactly where it stopped.
+        // The client is too slow. Drop the queued events, and accept no later events. The events
+        // that the client has received then have no gap, so it can resume after the last of them.
         events.forEach(EventMemory.Events::release);
         events.clear();
         end = End.SLOW;

@@ -48,7 +48,10 @@ public final class EventStreams implements PagedStreams, AutoCloseable {
       HeaderValues.createCached(HeaderNames.CONTENT_TYPE, "text/event-stream");
   static final Header NOT_STORED = HeaderValues.createCached(HeaderNames.CACHE_CONTROL, "no-store");
 
-  /** Without this header, nginx holds events back until its buffer is full. */
+  /**
+   * The header that turns off buffering in nginx, which would otherwise hold events back until its
+   * buffer is full.
+   */
   private static final Header NOT_BUFFERED = HeaderValues.createCached("X-Accel-Buffering", "no");
 
   private static final Duration ORDER_INTERVAL = Duration.ofMillis(100);
@@ -86,14 +89,14 @@ public final class EventStreams implements PagedStreams, AutoCloseable {
   /**
    * How long the unsent events may exceed their memory budget before the slowest client is
    * disconnected. This is long enough for a healthy client to read its events, and for a
-   * disconnected stream to release its memory. So the brief peak when a new client arrives
-   * disconnects nobody.
+   * disconnected stream to release its memory. A new client briefly needs extra memory for its
+   * first events, and this wait keeps that peak from disconnecting anybody.
    */
   private static final Duration MAX_MEMORY_WAIT = Duration.ofMillis(50);
 
   /**
-   * The unsent events of all streams may occupy the heap that is available for clients, divided by
-   * this number.
+   * The divisor for the memory budget. The unsent events of all streams may occupy an eighth of the
+   * heap that is available for clients.
    */
   private static final int HEAP_PART = 8;
 

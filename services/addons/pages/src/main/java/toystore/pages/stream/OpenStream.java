@@ -30,8 +30,9 @@ final class OpenStream {
   }
 
   /**
-   * The largest number of bytes that are written at once. The HTTP server copies them, and the
-   * copies for clients that do not read could otherwise fill the heap.
+   * The largest number of bytes in one write. The HTTP server copies the bytes of a write, and
+   * keeps the copy while the write is blocked. With larger writes, clients that have stopped
+   * reading could fill the heap with these copies.
    */
   private static final int MAX_WRITE = 16 << 10;
 

@@ -7,8 +7,8 @@ import toystore.internal.http.ApiException;
 
 /**
  * Sends every new order to any number of clients. One thread polls the order replicas, and only
- * while there is at least one client. The clients thus also get the orders that were placed through
- * other front ends.
+ * while there is at least one client. Because the orders come from the replicas, the clients also
+ * get the orders that were placed through other front ends.
  */
 final class OrderBroadcaster implements AutoCloseable {
   /** Reads the orders after a given order number. */

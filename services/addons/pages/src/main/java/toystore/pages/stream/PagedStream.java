@@ -53,12 +53,12 @@ record PagedStream(
   private record Encoded(EventMemory.Events events, int count, String next) {}
 
   /**
-   * Validates a client's cursor before the stream begins, while an error status can still be sent.
-   * Replaces the cursor "now" with the id of the current end.
+   * Validates a client's cursor by reading one event, before the stream begins and while an error
+   * status can still be sent. Replaces the cursor "now" with the cursor after the newest event.
    *
-   * <p>The check discards the event that it reads, so it does not wait for free memory. It is
-   * treated as a costly read only if the cursor is "now" or null, because the source then has to
-   * search for the position.
+   * <p>The event is discarded, so this read does not wait for room in the memory budget. The read
+   * waits at {@code longPages} only if the cursor is "now" or null. These two cursors are costly,
+   * because the source has to search for the position that they stand for.
    */
   Start check(@Nullable String after) throws Exception {
     boolean now = "now".equals(after);
@@ -125,9 +125,10 @@ record PagedStream(
   }
 
   /**
-   * Reads a page when the memory budget for events has room. The wait for memory comes before the
-   * wait for a read permit, so that no permit is held during it. Other streams can fill the memory
-   * in between, so the method checks again with the permit, and starts over if the memory is full.
+   * Reads a page when the memory budget for events has room. The method first waits for memory, and
+   * only then for a permit from {@code reads}, so that it holds no permit while it waits for
+   * memory. Other streams can fill the memory during the second wait. So the method checks the
+   * memory again once it has the permit, and starts over if the memory is full.
    */
   private Encoded read(@Nullable String after, int likelyBytes) throws Exception {
     Optional<Encoded> page;

@@ -39,8 +39,8 @@ final class Poller implements AutoCloseable {
    * tenth of the time.
    *
    * <p>The shorter of the last two run times is used, so a single slow run does not lengthen the
-   * pause. Such a run has waited for an unresponsive node or an election, and new data will soon
-   * follow.
+   * pause. A single slow run has usually waited for an unresponsive node or an election. New data
+   * follow soon after such an event, and a long pause would delay them.
    */
   private static final int PAUSE_FACTOR = 9;
 

@@ -52,8 +52,9 @@ final class PurchaseSamples {
       if (status == null) {
         continue;
       }
-      // Ignore a replica that is starting or lagging, because it has only some of the orders. When
-      // it catches up, the jump in its count would look like a burst of sales.
+      // Ignore the order count of a replica that is starting or lagging, because the replica has
+      // only some of the orders. When it catches up, the jump in its count would look like a burst
+      // of sales.
       long own = requireNonNullElse(status.orders(), -1L);
       if (node.state() == ClusterState.Condition.READY
           || (node.state() != ClusterState.Condition.STARTING

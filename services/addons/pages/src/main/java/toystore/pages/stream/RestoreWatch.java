@@ -8,8 +8,8 @@ import toystore.protocol.api.Restore;
 
 /**
  * Ends the order streams that were opened before a restore, so that their clients reconnect and
- * learn of the restore. This is necessary because a front end on a separate host can keep running
- * during a restore.
+ * learn of the restore. A restore does not always end these streams by itself, because a front end
+ * on a separate host can keep running during the restore.
  */
 final class RestoreWatch implements AutoCloseable {
   private final StreamSources sources;

@@ -16,7 +16,8 @@ import toystore.node.http.RequestParameters;
 /** Reads and checks the header fields and parameters of requests for streams. */
 final class StreamRequest {
   /**
-   * The kinds of data that a stream can carry. {@code VERDICT} says only whether people can buy.
+   * The kinds of data that a stream can carry. {@code CLUSTER} is the state of all nodes, whereas
+   * {@code VERDICT} says only whether people can buy.
    */
   enum Topic {
     PRODUCTS,

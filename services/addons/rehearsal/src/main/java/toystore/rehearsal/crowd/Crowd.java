@@ -22,8 +22,9 @@ import toystore.runtime.call.SilentNodePolicy;
 
 /**
  * Simulates the buyers at the opening of a sale. It sends their requests to a temporary copy of the
- * store, so that the JVMs profile and compile the code for sales. It uses blocking sockets, as the
- * nodes do, so that the JIT compilers have as little additional code to compile as possible.
+ * store, so that the JVMs profile and compile the code for sales. It uses the same blocking sockets
+ * as the nodes, because another HTTP client would give the JIT compilers additional code to
+ * compile.
  */
 public final class Crowd {
   private static final int CONNECT_MS = 5_000;

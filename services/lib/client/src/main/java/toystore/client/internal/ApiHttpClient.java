@@ -152,8 +152,8 @@ public final class ApiHttpClient implements AutoCloseable {
 
   /**
    * Like {@link #get}, for a request whose answer may take a long time. A client that was created
-   * with {@link #lasting} opens a new connection for it, because a firewall may have dropped an
-   * idle connection.
+   * with {@link #lasting} sends this request on a new connection. A firewall may have silently
+   * dropped an idle connection, and the client could not tell that from a slow answer.
    */
   public Response getSlow(String url, Map<String, String> headers, Duration limit)
       throws IOException, InterruptedException {

@@ -20,8 +20,8 @@ enum RequestCopy {
   READ(Duration.ofSeconds(3)),
 
   /**
-   * A write. Its delay is longer than that of a read, because a busy front end queues a sale for up
-   * to 5 s, and a copy during that time would only lengthen the queue.
+   * A write. Its copy is sent later than the copy of a read, because a busy front end queues a sale
+   * for up to 5 s, and a copy during that time would only lengthen the queue.
    */
   WRITE(Duration.ofSeconds(6)),
 
@@ -51,9 +51,10 @@ enum RequestCopy {
   }
 
   /**
-   * Returns how long to wait before sending the copy. This is at most half of the request's time
-   * limit, except for a purchase. A purchase is never copied early, because its outcome stays
-   * unknown if one request is refused while the other is unanswered.
+   * Returns how long to wait before sending the copy. The wait is shortened to half of the
+   * request's time limit if that is less than the usual wait. The wait of a purchase is never
+   * shortened, because a copy is a risk there: if the store refuses one of the two requests while
+   * the other is unanswered, the outcome is unknown.
    */
   Duration patience(Duration limit) {
     Duration half = limit.dividedBy(2);
@@ -62,8 +63,9 @@ enum RequestCopy {
 
   /**
    * Combines the results of the original request and its copy. The returned future completes as
-   * soon as either request has a conclusive result. Otherwise it waits for both, and completes with
-   * the result that has the higher {@link #weight}.
+   * soon as either request has a conclusive result: a status in {@link #VERDICTS}, other than 409
+   * for a purchase. Otherwise it waits for both, and completes with the result that has the higher
+   * {@link #weight}.
    */
   <T> CompletableFuture<HttpResponse<T>> race(
       CompletableFuture<HttpResponse<T>> first, CompletableFuture<HttpResponse<T>> copy) {

@@ -37,10 +37,10 @@ final class Retries {
   }
 
   /**
-   * Waits before the next attempt. There is no wait while the current round has a front end that
-   * has not been tried. After all front ends have failed, this method waits for a random time, so
-   * that the clients of a store that was down do not all return together. The wait grows with each
-   * round, and is at least as long as any front end has requested with Retry-After.
+   * Waits before the next attempt. The attempts run in rounds, and each round tries every front end
+   * once, without waiting in between. After a round has failed, this method waits for a random
+   * time, so that the clients of a store that was down do not all return together. The wait grows
+   * with each round, and is at least as long as any front end has requested with Retry-After.
    *
    * @return false if the client is closed, or if the deadline passes before another attempt may
    *     begin

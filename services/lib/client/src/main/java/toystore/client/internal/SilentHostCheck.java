@@ -21,8 +21,8 @@ final class SilentHostCheck {
   static final Duration PROBE_LIMIT = Duration.ofMillis(500);
 
   /**
-   * The time after one host was found silent during which no other host is reported as silent. All
-   * hosts may merely be slow, and the client must not abandon each of them in turn.
+   * After one host was found silent, no other host is reported as silent for this long. All hosts
+   * may merely be slow, and the client must not abandon each of them in turn.
    */
   private static final Duration GRACE_PERIOD = Duration.ofSeconds(10);
 

@@ -62,7 +62,10 @@ public final class Transport {
     T value(ApiHttpClient.Response response) throws IOException;
   }
 
-  /** Sends a request once. The methods that repeat requests can call this function again. */
+  /**
+   * A function that sends a request once. The methods that retry requests call it once for each
+   * attempt.
+   */
   @FunctionalInterface
   public interface Attempt<T> {
     StoreResult<T> within(Duration limit) throws InterruptedException;
@@ -178,7 +181,8 @@ public final class Transport {
 
   /**
    * Repeats a request until the store answers it or the time is up. Status 503 does not count as an
-   * answer. Use this method only for reads, and for requests with an Idempotency-Key.
+   * answer. Use this method only for requests that are safe to repeat, such as reads and requests
+   * with an Idempotency-Key.
    *
    * @param waitForStart whether to retry if no front end accepts a connection
    * @return the answer. Without an answer, the failure of the last attempt that may have reached a
