@@ -38,8 +38,8 @@ record OrderReplica(
     OrderHistoryReader histories,
     AtomicReference<String> catchUpReport) {
   /**
-   * The delay before the scrub begins, which is the background check of all stored rows. The delay
-   * keeps the scrub from slowing down a node that has just started.
+   * The delay before the scrub begins. The scrub checks all stored rows for damage in the
+   * background, and would otherwise slow down a node that has just started.
    */
   private static final Duration SCRUB_DELAY = Duration.ofMinutes(1);
 

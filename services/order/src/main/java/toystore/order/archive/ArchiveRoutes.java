@@ -32,8 +32,8 @@ public record ArchiveRoutes(
   private static final System.Logger LOG = System.getLogger(ArchiveRoutes.class.getName());
 
   /**
-   * Finds the first order in {@code [from, end)} that people still need, and that therefore must
-   * not be dropped. The result is null if there is no such order.
+   * Finds the first order in {@code [from, end)} that must not be dropped, because an admission, a
+   * call-off or a payout may still need it. The result is null if there is no such order.
    */
   @FunctionalInterface
   public interface NeededOrderFinder {
@@ -48,8 +48,9 @@ public record ArchiveRoutes(
   }
 
   /**
-   * Returns the first order of the range that must not be dropped, or an empty array. Checks only
-   * as many orders as one request can drop.
+   * Returns an array with the first order of the range that must not be dropped, or an empty array
+   * if there is no such order. Checks at most {@code MAX_DROPPED} orders, which is the limit of one
+   * request to drop orders.
    */
   private ArchivedOrders.Needed[] firstNeeded(OrderCalls.ArchiveRange range) throws Exception {
     long from = range.from();
@@ -108,8 +109,8 @@ public record ArchiveRoutes(
   }
 
   /**
-   * Throws unless the catalog's stock accounts for all orders before {@code end}. The catalog
-   * cannot read an order after the order has been dropped.
+   * Throws unless the catalog has included all orders before {@code end} in its stock figures. The
+   * catalog reads the orders for this purpose, and it cannot read an order that has been dropped.
    */
   private void requireAccounted(long end) {
     long accounted;

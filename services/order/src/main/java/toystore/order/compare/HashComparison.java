@@ -33,8 +33,9 @@ public final class HashComparison implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(HashComparison.class.getName());
 
   /**
-   * The delay before the first comparison. It is short because a restart erases the verdict: a
-   * replica that differs should detect this again before the leader offers it the leadership.
+   * The delay before the first comparison. It is short because a replica forgets in a restart that
+   * its data differ from the majority's. The replica should detect the difference again before the
+   * current leader tries to transfer the leadership to it.
    */
   private static final Duration FIRST_DELAY = Duration.ofSeconds(1);
 
@@ -138,7 +139,8 @@ public final class HashComparison implements AutoCloseable {
   }
 
   /**
-   * Stops the comparisons. Does not interrupt their thread, because it may be reading the H2 file.
+   * Stops the comparisons. Does not interrupt a running comparison, because a thread must not be
+   * interrupted while it reads the H2 file.
    */
   @Override
   public void close() {

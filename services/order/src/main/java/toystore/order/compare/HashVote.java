@@ -64,9 +64,9 @@ final class HashVote {
       long index = own.head().index();
       List<OrderHead> atSameIndex = heads.stream().filter(head -> head.index() == index).toList();
       if (index != ReplicaHashes.NO_INDEX && atSameIndex.size() >= majority) {
-        // Enough replicas have applied the same Raft log index as this replica, so compare the
-        // newest hashes. Only this comparison can reveal that a replica lacks the last row or has
-        // an extra row.
+        // Enough replicas are at the same Raft log index as this replica, so compare the newest
+        // hashes. They reveal even a missing last row or an extra row. The other branch cannot
+        // detect these, because it compares the replicas at equal row counts.
         count(own.head(), atSameIndex, others.size(), majority);
       } else if (!heads.isEmpty()) {
         Position at = comparisonPosition(own.head(), heads, majority);
@@ -106,8 +106,9 @@ final class HashVote {
   }
 
   /**
-   * Updates the verdict from the answers for one position. The verdict stays unchanged if the
-   * replicas that did not answer could complete a majority against this replica.
+   * Updates the verdict in {@link #differsAt} from the other replicas' hashes at one position. This
+   * replica differs if a majority agrees on other hashes. If such a majority is possible only
+   * together with the replicas that did not answer, the previous verdict stays.
    */
   private void count(OrderHead own, List<OrderHead> answers, int others, int majority) {
     List<OrderHead> against =

@@ -47,9 +47,8 @@ public final class Journal {
   private static final int FILTER_BITS = 1 << 20;
 
   /**
-   * The limit for the filter {@link #mayHaveValue}. The constructor reads at most this many names
-   * of values from H2. If it reaches the limit, the filter is disabled and lets every lookup
-   * through.
+   * The limit on the number of names that the constructor loads from H2 into the Bloom filter
+   * {@link #mayHaveValue}. If H2 has this many named values or more, the filter is not used.
    */
   private static final int MAX_FILTERED = 50_000;
 
@@ -145,9 +144,10 @@ public final class Journal {
    * #write}.
    */
   public JournalRows add(JournalRecord record) {
-    // Raise the feature level before the record becomes visible. The catalog learns the level
-    // together with the records, and it receives each record only once. It would miss the new level
-    // if it received this record with the old level.
+    // Update the feature level before the record becomes visible. Each page of stock changes that
+    // the catalog fetches also contains the current level, and the catalog fetches each record only
+    // once. If the page with this record still contained the old level, the catalog would miss the
+    // new level.
     level =
         record.entry() instanceof JournalEntry.LevelRaised(int raised)
             ? FeatureLevel.requireKnown(raised)
@@ -181,8 +181,8 @@ public final class Journal {
   }
 
   /**
-   * Returns whether H2 has yet to commit a record whose timestamp is {@code timeMs} or earlier. The
-   * timestamps are times of the Raft log's own clock, not of a wall clock.
+   * Returns whether any record with a log time of {@code timeMs} or earlier is not yet committed in
+   * H2. The log time comes from the Raft log, and can differ from the wall clock.
    */
   public boolean hasUnwrittenFrom(long timeMs) {
     return records.values().stream().anyMatch(record -> record.stamp().timeMs() <= timeMs);
@@ -318,8 +318,8 @@ public final class Journal {
 
     /**
      * Estimates {@link JournalRecord#bytes} for a record without decoding the record. Returns 0 if
-     * the record does not exist. Callers use the size of a checkout's first record as the cost of
-     * any request to that checkout.
+     * the record does not exist. For example, callers estimate the cost of a request about a
+     * checkout from the size of the record that created the checkout.
      */
     public int bytesOf(long number) {
       JournalRecord found = records.get(number);
@@ -337,9 +337,10 @@ public final class Journal {
     }
 
     /**
-     * Estimates the total size of the records of a page, like {@link #bytesOf}. Once the sum
-     * exceeds {@link Bulkhead#CHEAP_BYTES}, it stops adding and returns at least the size of a full
-     * page.
+     * Estimates the total size of the records with these numbers, like {@link #bytesOf}. The
+     * estimate stops early once the sum exceeds {@link Bulkhead#CHEAP_BYTES}, the limit above which
+     * a request counts as costly. It then assumes a full page, and returns at least {@link
+     * ByteBudget#BYTES}.
      */
     public int bytesOfPage(Stream<Long> numbers) {
       int bytes = 0;

@@ -38,8 +38,8 @@ public interface JournalBook {
 
   /**
    * Returns the first {@code limit} record numbers in a named list that are greater than {@code
-   * after}. The id of an idempotency key is also the name of a list, which contains only the record
-   * that the request created.
+   * after}. This also serves to look up an idempotency key: the list that is named by the key's id
+   * contains only the record that the request with this key created.
    */
   List<Long> list(UUID name, long after, int limit);
 
@@ -74,8 +74,8 @@ public interface JournalBook {
   /**
    * Returns whether a restore wrote the newest record. In that case the journal does not yet
    * contain the time of the restore. All hosts must write identical records during a restore, so
-   * these records cannot contain the current time. The next record, which the leader creates,
-   * supplies it.
+   * these records cannot contain the current time. Instead, the timestamp of the first record that
+   * the leader adds afterwards serves as the time of the restore.
    */
   default boolean endsWithRestore() {
     JournalRecord last = last();
@@ -85,8 +85,8 @@ public interface JournalBook {
   /**
    * A restore or an accepted loss.
    *
-   * @param keptMs the wall-clock time of a record that was made before the lost changes and that
-   *     the store still has
+   * @param keptMs a wall-clock time before the lost changes. It is the timestamp of an earlier
+   *     record that the store still has
    */
   record Loss(Restore restore, long keptMs) {}
 
@@ -99,12 +99,13 @@ public interface JournalBook {
   }
 
   /**
-   * Returns the same events as {@link #restores()}, each with the time of a record that survived
-   * it.
+   * Returns the same restores and accepted losses as {@link #restores()}, each with a time before
+   * its lost changes; see {@link Loss}.
    *
    * <p>Both methods leave out a loss that was accepted before the store reached {@link
-   * FeatureLevel#SAFE_RESCUES}. The operator had to deal with such a loss by hand. If it were
-   * listed, a shop that repeats the refunds of each listed loss would pay those refunds twice.
+   * FeatureLevel#SAFE_RESCUES}. The operator had to deal with such a loss by hand. A shop may
+   * repeat the lost refunds of each listed loss, so listing such a loss would make the shop pay
+   * those refunds twice.
    */
   default List<Loss> losses() {
     long listedFrom =
@@ -116,7 +117,8 @@ public interface JournalBook {
       long wallMs = record.stamp().wallMs();
       if (record.entry() instanceof WentBack loss) {
         firstOrder = Math.min(firstOrder, Math.min(loss.firstOrder(), record.orders()));
-        // Use the first record, because any other record may have been made after the rollback.
+        // keptMs must be a time before the lost changes. Take it from the journal's first record,
+        // because the store may have written any other record after the rollback.
         keptMs = requireNonNull(record(0)).stamp().wallMs();
         if (!loss.accepted()) {
           continue;
@@ -197,15 +199,15 @@ public interface JournalBook {
   }
 
   /**
-   * Returns whether a pool is called off, given that the catalog found the pool open when the
-   * leader asked it for stock. That is the case if the pool's newest call-off is still running, or
-   * began after the leader asked.
+   * Returns whether a call-off forbids a sale from a pool, although the catalog found the pool open
+   * when the leader asked it to hold the units. That is the case if the pool's newest call-off is
+   * still running, or began after the leader asked.
    *
-   * <p>An earlier call-off that has ended does not count. The catalog already knew about it, so the
-   * seller must have reopened the pool since.
+   * <p>A call-off that began before the leader asked, and that has ended, does not forbid the sale.
+   * The catalog had already closed the pool for that call-off, so the seller must have reopened the
+   * pool since.
    *
-   * @param askedAtMs a time that the Raft log's clock had reached before the leader asked the
-   *     catalog
+   * @param askedAtMs a log time that had been reached before the leader asked the catalog
    */
   default boolean isCalledOff(String pool, long askedAtMs) {
     PoolCalledOff last = callOffOf(pool);
@@ -214,8 +216,8 @@ public interface JournalBook {
   }
 
   /**
-   * Returns a test of hold ids. It is true for the holds whose units were taken by the record with
-   * this idempotency key id, and always false if there is no such record.
+   * Returns a predicate that tests whether a hold was used by the record with this idempotency key
+   * id. The predicate takes the id of the hold. It is always false if there is no such record.
    */
   default Predicate<UUID> holdsOf(UUID keyId) {
     JournalRecord record = byKey(keyId);

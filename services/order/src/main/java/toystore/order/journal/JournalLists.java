@@ -13,9 +13,10 @@ import toystore.db.storage.ObsoleteIndex;
 import toystore.replica.RecordTable;
 
 /**
- * The H2 table of the journal's named lists. A list contains record numbers. For example, there is
- * a list of the records of each idempotency key, customer and checkout reference, and a list of the
- * cancellations of each order. All lists share one table, whose rows are sorted by record number.
+ * The H2 table of the journal's named lists. A named list contains numbers of journal records, and
+ * its name is a UUID. For example, each idempotency key, each customer and each checkout reference
+ * has a list of its records, and each order has a list of its cancellations. All lists share one
+ * table, whose rows are sorted by record number.
  */
 final class JournalLists {
   /**

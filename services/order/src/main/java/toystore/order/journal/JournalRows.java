@@ -23,8 +23,9 @@ import toystore.internal.stored.journal.WentBack;
 public record JournalRows(JournalRecord record, Map<UUID, Long> values, List<UUID> lists) {
   /**
    * The name of both a value and a list. The value is the number of the record that marks the
-   * latest restore. The list contains the records that mark a restore, the first start of a new or
-   * restored store, a rollback, or an operator's acceptance of a rollback.
+   * latest restore. The list contains the numbers of the records that mark one of these events: a
+   * restore, the first start of a new or restored store, a rollback, or an operator's acceptance of
+   * a rollback.
    */
   static final UUID RESTORED = CheckoutIds.of("restored");
 
@@ -42,8 +43,9 @@ public record JournalRows(JournalRecord record, Map<UUID, Long> values, List<UUI
 
   /**
    * The name of the list of the records that raised the feature level to 8 ({@link
-   * FeatureLevel#SAFE_RESCUES}) or higher. Only a loss that is accepted after the first of these
-   * records is reported to clients like a restore.
+   * FeatureLevel#SAFE_RESCUES}) or higher. From that level on, the list of restores that clients
+   * read also includes the accepted losses. A loss that was accepted before the first of these
+   * records is left out of the list of restores.
    */
   static final UUID LISTS_LOSSES = CheckoutIds.of("lists-losses");
 
@@ -92,8 +94,8 @@ public record JournalRows(JournalRecord record, Map<UUID, Long> values, List<UUI
   }
 
   /**
-   * Estimates the memory that these rows need while they wait to be written to H2. The unit is the
-   * memory of one order.
+   * Estimates the memory that these rows need while they wait to be written to H2. The result is a
+   * multiple of the memory that one order needs.
    */
   public int weight() {
     return record.bytes() / 100 + values.size() + lists.size();

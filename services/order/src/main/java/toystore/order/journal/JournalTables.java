@@ -76,7 +76,7 @@ public final class JournalTables {
     return one(connection, "ORDER BY number DESC LIMIT 1");
   }
 
-  /** Returns the records with these numbers, as far as H2 contains them. */
+  /** Returns the records with these numbers. A number whose record is not in H2 is skipped. */
   public static List<JournalRecord> numbered(Connection connection, Long[] numbers)
       throws SQLException {
     return records(connection, "WHERE number = ANY(?)", (Object) numbers);

@@ -21,14 +21,16 @@ public final class JournalWriter {
     boolean hasOrder(UUID orderId);
 
     /**
-     * Returns whether new orders may no longer use this id. This applies to an id that is derived
-     * from an idempotency key alone, once each client has its own keys.
+     * Returns whether new orders may no longer use this order id. An id that is derived from an
+     * idempotency key alone becomes outdated when the store begins to separate the keys by client.
+     * New ids then also depend on the client's name.
      */
     boolean isOutdated(UUID orderId);
 
     /**
-     * Returns whether a hold must not be used. That is the case if an earlier entry has released
-     * the hold, or if the hold is so old that the record of such a release may have been deleted.
+     * Returns whether a hold must not be used. That is the case if an earlier Raft log entry has
+     * released the hold, and has left a tombstone for it. It is also the case if the hold is so old
+     * that its tombstone may have been deleted.
      */
     boolean isVoid(UUID holdId, long askedAtMs);
 
@@ -91,9 +93,9 @@ public final class JournalWriter {
    * Records either a detected rollback, which stops sales, or an operator's acceptance of the loss,
    * which resumes sales.
    *
-   * <p>A report of a rollback is ignored if sales are already stopped. It is also ignored if it is
-   * outdated, because the store was restored or a loss was accepted after the rollback was
-   * detected.
+   * <p>A report of a rollback is ignored if sales are already stopped. It is also ignored if the
+   * store was restored, or a loss was accepted, between the detection of the rollback and this
+   * call.
    */
   public void noteLoss(WentBack.Report report) {
     if (report.loss().accepted()

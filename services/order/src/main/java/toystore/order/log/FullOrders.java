@@ -112,8 +112,9 @@ public final class FullOrders {
   }
 
   /**
-   * Returns the first part of the refund to which a cancellation belongs. A refund that is paid in
-   * several ways has one record for each part.
+   * Returns the first cancellation of the refund to which {@code made} belongs. A refund with
+   * several payers, such as the shop and the counter, is stored as several cancellations, one for
+   * each part.
    */
   private OrderCancelled first(OrderCancelled made) {
     RefundRow row = made.refund();
@@ -125,9 +126,13 @@ public final class FullOrders {
   }
 
   /**
-   * Returns the pool whose call-off caused a refund, or null. Such a refund has the call-off's
-   * identifier in its field {@code once}. A call-off that began after the refund's record {@code
-   * number} is ignored, so that the refund's event in the feed never changes.
+   * Returns the pool whose call-off caused a refund, or null if no call-off caused it. A call-off
+   * marks its refunds with a label for the pool, in their field {@code once}.
+   *
+   * <p>The result is also null if the pool's first call-off began after the refund. Otherwise a
+   * later call-off could change the event that the feed has already shown for the refund.
+   *
+   * @param number the number of the refund's journal record
    */
   private @Nullable String calledOffPool(OrderCancelled made, long number) {
     RefundRow refund = made.refund();
@@ -185,8 +190,9 @@ public final class FullOrders {
   }
 
   /**
-   * Builds the view of an order. If {@code refunded} is null, the view also leaves out the payment
-   * label and the exchanged order.
+   * Builds the view of an order. If {@code refunded} is null, the view contains no payment details:
+   * neither the refunded amount, nor the payment label, nor the earlier order that this order
+   * replaced in an exchange.
    */
   private static Order view(
       LoggedOrder order, @Nullable CheckoutEntry placed, @Nullable BigDecimal refunded) {

@@ -48,8 +48,8 @@ public final class JournalReads {
 
   /**
    * Returns a page of records by copying their encoded bytes from H2. This avoids decoding the
-   * records, which would be most of the work. If H2 does not have the record {@code from} yet, the
-   * page is read in the ordinary way.
+   * records, which would be most of the work. If H2 does not have the record {@code from} yet, this
+   * method falls back to {@link #page}, which also reads the records in memory.
    */
   private Encoded<JournalRecord.Page> storedPage(long from) throws Exception {
     List<byte[]> stored = reads.run(() -> journal.stored(from));

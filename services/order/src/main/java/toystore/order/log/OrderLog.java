@@ -58,8 +58,8 @@ import toystore.replica.MissedStateFetcher;
  */
 public final class OrderLog implements ReplicatedState, LeadershipListener {
   /**
-   * The number of running calls of {@link #betweenEntries}. These calls take the lock, so applying
-   * an entry may block while the number is positive.
+   * The number of running calls of {@link #betweenEntries}. These calls take the same lock as
+   * {@link #apply}, so {@link #applyMayBlock} returns true while the number is positive.
    */
   private final AtomicInteger readers = new AtomicInteger();
 
@@ -225,10 +225,10 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
    * the number of missed orders. After an interruption, the next call continues after the last page
    * that was installed.
    *
-   * <p>Until the last page is installed, the state contains orders from entries after its applied
-   * Raft log position. The log time, the tombstones and the time up to which tombstones were pruned
-   * still correspond to the applied position. Entries can still be applied to such a state: an
-   * entry whose order is already present is treated as a duplicate of that order.
+   * <p>Only the last page advances the applied Raft log position, the log time, the tombstones, and
+   * the time up to which tombstones were pruned. Until then, this replica has orders from entries
+   * that it has not applied yet. It can still apply these entries safely, because it treats a
+   * purchase whose order already exists as a duplicate.
    */
   @Override
   public LogPosition install(String member) throws IOException {
@@ -396,8 +396,9 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
    * {@code ageMs} milliseconds old.
    */
   public CompletableFuture<?> journalWritten(long ageMs) {
-    // Take the lock once. This waits for an entry that has added records in memory but has not yet
-    // queued them for H2.
+    // Call counts() only to take the lock briefly. Another thread may be applying an entry, and may
+    // have added its records in memory without having queued them for H2 yet. Taking the lock waits
+    // for that thread to finish the entry.
     var _ = counts();
     return journal.hasUnwrittenFrom(nowMs() - ageMs)
         ? writer.commit()

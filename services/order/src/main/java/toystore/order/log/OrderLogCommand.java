@@ -121,9 +121,10 @@ public sealed interface OrderLogCommand extends CborRecord {
   }
 
   /**
-   * Decides the outcomes of holds whose outcome the catalog has not learned in time. A hold that an
-   * order uses is reported as settled. A hold that nothing uses gets a tombstone, and is reported
-   * as released. The result is a {@link Hold.Report}.
+   * Decides what happens to holds that the catalog has kept open for too long without learning
+   * their outcome. A hold that an order uses is reported as settled, which means that its units are
+   * sold. A hold that nothing uses gets a tombstone and is reported as released, so that its units
+   * go back on sale. The result is a {@link Hold.Report}.
    */
   @CborTag(5)
   record Resolve(long timeMs, List<Hold.InDoubt> holds) implements OrderLogCommand {
@@ -228,8 +229,8 @@ public sealed interface OrderLogCommand extends CborRecord {
    *
    * @param before the newest state of the pool's call-off that the leader has read, or null if the
    *     pool was never called off
-   * @param next the state of the call-off after the step. Its field {@code first} is 0 if this step
-   *     begins the call-off
+   * @param next the state of the call-off after the step. Its field {@code first}, the number of
+   *     the call-off's first journal record, is 0 if this step begins the call-off
    * @param orders the orders that this step refunds
    */
   @CborTag(20)

@@ -31,8 +31,9 @@ public final class OrderNumbering {
     long prunedBeforeMs();
 
     /**
-     * Returns whether new orders may no longer use this id. This applies to an id that is derived
-     * from an idempotency key alone, once each client has its own keys (see {@code ClientKeys}).
+     * Returns whether new orders may no longer use this order id. An id that is derived from an
+     * idempotency key alone becomes outdated when the store begins to separate the keys by client.
+     * New ids then also depend on the client's name; see {@code ClientKeys}.
      */
     default boolean isOutdated(UUID orderId) {
       return false;

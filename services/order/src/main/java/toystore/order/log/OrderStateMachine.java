@@ -156,8 +156,9 @@ final class OrderStateMachine implements OrderNumbering.LogView {
           case OrderLogCommand.Fence fence -> prefix.orders();
           case OrderLogCommand.Archive archive -> archive(archive, changes);
         };
-    // Write the log time even if no row changed. Later rows can contain this time, so a replica
-    // must still have it after a restart in order to write the same rows as the other replicas.
+    // Write the log time to H2 even if no other row has changed. The rows of later entries can
+    // contain this time. A replica that lost the time in a restart would therefore write different
+    // rows than the other replicas.
     if (!changes.isEmpty() || logTimeMs != before) {
       changes.add(time());
     }
@@ -274,8 +275,8 @@ final class OrderStateMachine implements OrderNumbering.LogView {
       UUID orderId = doubt.orderId();
       if (orderId != null
           && usedHoldsByKey.computeIfAbsent(orderId, journal.forLog()::holdsOf).test(holdId)) {
-        // A journal record has used this hold. Report nothing for it: the catalog settles the hold
-        // when it reads that record.
+        // A journal record has used this hold. Leave the hold out of the report, because the
+        // catalog marks the hold as used when it reads that record.
         continue;
       }
       if (orderId == null
@@ -410,8 +411,9 @@ final class OrderStateMachine implements OrderNumbering.LogView {
       throws IOException {
     LogPrefix dropped = archived;
     for (ArchivedRange range : ranges) {
-      // Skip a range that this replica already has, but only if the range is intact. A damaged
-      // range can appear to end too early. If it were skipped, the replica would fetch it again
+      // Skip a range that this replica already has, but only if the range matches its checksum. A
+      // damaged range can lack its last orders, and so look like a range that this replica already
+      // has. Skipping it would make no progress, and the replica would fetch the same range
       // forever.
       if (range.end() > dropped.orders() || !range.isIntact()) {
         LoggedOrder own = lookup.byNumberForLog(range.end() - 1);

@@ -51,9 +51,10 @@ public record PurchaseRoutes(
   }
 
   /**
-   * Turns a replayed answer into {@code OrderIdReused} if the existing order has a customer. The
-   * purchases on this route have no customer, so such a purchase is a different request that reuses
-   * the idempotency key, and not a retry.
+   * Turns an answer that reports an already existing order into {@code OrderIdReused} if that order
+   * has a customer. The purchases on this route have no customer, so they cannot be retries of the
+   * request that placed such an order. The client has reused its idempotency key for a different
+   * request.
    */
   private PurchaseRequest.Answer unlessBoughtByCustomer(PurchaseRequest.Answer answer) {
     return answer instanceof PurchaseRequest.Placed placed

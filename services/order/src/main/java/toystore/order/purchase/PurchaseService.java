@@ -42,7 +42,10 @@ public final class PurchaseService
 
   private static final Duration FIRST_PAUSE = Duration.ofMillis(5);
 
-  /** How often the pause between attempts doubles. The longest pause is 320 ms. */
+  /**
+   * The largest number of times that the pause between attempts doubles. The longest pause is 320
+   * ms.
+   */
   private static final int MAX_DOUBLINGS = 6;
 
   /**
@@ -141,10 +144,13 @@ public final class PurchaseService
   }
 
   /**
-   * Pauses before another attempt, so that attempts that fail again and again do not keep a
-   * processor busy. There is no pause before the second attempt. The first attempt may have failed
-   * only because its hold id contained an outdated estimate of the catalog's time, and the
-   * catalog's answer has corrected that estimate.
+   * Pauses before the third and each later attempt, so that attempts that fail again and again do
+   * not keep a processor busy.
+   *
+   * <p>The second attempt starts at once, because it is likely to succeed. Each hold id contains
+   * this leader's estimate of the catalog's log time, and the catalog rejects an id that seems too
+   * old. The first attempt may have failed only for that reason, and the catalog's answer has
+   * corrected the estimate.
    */
   private static void pauseBefore(int tries, Deadline deadline) throws InterruptedException {
     if (tries > 1) {
@@ -170,9 +176,10 @@ public final class PurchaseService
       open.forEach(pending -> pending.answer().complete(undecided));
       return List.of();
     }
-    // Read the time of the Raft log before requesting the holds. If one of the holds later gets a
-    // tombstone, which forbids its use, the tombstone has this time or a later time. Old tombstones
-    // are deleted, so the replicas use this time to reject a purchase whose tombstone may be gone.
+    // Read the log time before requesting the holds. If one of these holds later gets a tombstone,
+    // which forbids its use, the tombstone cannot be older than this time. Old tombstones are
+    // deleted eventually. If the deletion has passed this time when the replicas apply the
+    // purchase, its tombstone may be gone, so they reject the purchase.
     long askedAtMs = proposer.reachedTimeMs();
     List<Hold> holds = open.stream().map(pending -> newHold(pending.purchase())).toList();
     long begun = System.nanoTime();
@@ -205,9 +212,10 @@ public final class PurchaseService
     placement.place(held, askedAtMs, again, deadline);
     buyAsBaskets(asBaskets, refused, deadline);
     refuse(refused, deadline);
-    // Do not retry a purchase whose order id has become invalid because each client now has its own
-    // idempotency keys. It stays undecided, so the front end repeats it, and ClientKeys then gives
-    // it the client's own order id.
+    // Do not retry a purchase with an outdated order id. An id that is derived from the idempotency
+    // key alone becomes outdated when the store begins to separate the keys by client. The purchase
+    // stays undecided, so the front end repeats it. ClientKeys then gives it an id that also
+    // depends on the client's name.
     again.removeIf(pending -> proposer.isOutdated(pending.purchase().orderId()));
     return Collections.unmodifiableList(again);
   }

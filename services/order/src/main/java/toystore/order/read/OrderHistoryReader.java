@@ -47,9 +47,9 @@ public record OrderHistoryReader(String node, OrderLog log, long logEnd, long st
     if (member != null) {
       return new Arrival(Way.FETCHED, null, member);
     }
-    // An order counts as stored before the start if it was in the H2 file or in the replica's own
-    // Raft log. After a start, the replica reapplies the entries of its Raft log that its H2 file
-    // lacks.
+    // Report the order as STORED if this replica already had it at its start, either in the H2 file
+    // or in its own Raft log. In the second case, the replica has only applied the entry again
+    // after the start, because the H2 file lacked it.
     return row.number() < log.ordersAtStart() || row.logIndex() <= logEnd
         ? new Arrival(Way.STORED, startedAtMs, null)
         : new Arrival(Way.APPLIED, log.applyTimes().of(row.logIndex()), null);

@@ -38,8 +38,8 @@ public final class OrderRoutes {
   private static final int BYTES_PER_ORDER = 100;
 
   /**
-   * The largest number of listings that run at once. Each listing can need several megabytes of
-   * memory, and occupies a pooled H2 connection.
+   * The largest number of requests for lists of orders that run at once. Each such request can need
+   * several megabytes of memory, and occupies a pooled H2 connection.
    */
   private static final int MAX_LISTINGS = 8;
 
@@ -240,8 +240,8 @@ public final class OrderRoutes {
   private OrderPage missedOrders(OrderCatchUp.Known known) {
     if (!replica.log().leads()) {
       // A follower whose data differ from the majority's refuses this call. If another replica
-      // copied its rows, the wrong rows could gain a majority. A leader answers even if it differs,
-      // because a replica that catches up has no other source.
+      // copied its wrong rows, a majority of the replicas could end up with them. A leader answers
+      // even if its data differ, because a replica that catches up has no other source.
       replica.readGuard().admitClient();
     }
     return OrderCatchUp.page(log, known);

@@ -45,8 +45,9 @@ public record RestoreRoutes(Replica<OrderLog> replica, Duration timeout) {
   }
 
   /**
-   * Returns the period whose changes were lost. It begins at the time of the last surviving order
-   * or of the surviving journal record in {@code loss}, whichever is later. If that order has been
+   * Returns the period whose changes were lost. It ends at the restore, or at the acceptance of the
+   * loss. It begins at the later of two times: that of the last order before the lost changes, and
+   * {@code loss.keptMs()}, which is the time of a surviving journal record. If that order has been
    * archived, its time is unknown, and the record's time is used.
    */
   private LostPeriod period(JournalBook.Loss loss) {

@@ -65,9 +65,9 @@ public final class TokenFeature implements OrderFeature {
   }
 
   /**
-   * Forbids new orders whose id is derived from an idempotency key alone, and is therefore the same
-   * for all clients. This rule applies from the journal's first record about tokens onwards,
-   * because each client then has its own keys; see {@link ClientKeys}.
+   * Forbids a new order whose id is derived from an idempotency key alone, without the client's
+   * name. This rule applies once the journal has its first record about tokens. From that record
+   * on, the store separates the keys by client; see {@link ClientKeys}.
    */
   @Override
   public boolean forbids(UUID orderId, long number) {

@@ -190,8 +190,10 @@ public final class TokenService {
    * file yet. The first change adds the tokens from all files. It is followed by the changes that
    * toyctl has made locally on the hosts.
    *
-   * <p>A token that one of the local changes adds is left out of the first change. Otherwise an
-   * earlier local change that revokes the same name would revoke this newer token too.
+   * <p>A token that a local change adds is left out of the first change, although it is in a file.
+   * Suppose that toyctl has revoked a name, and has then added a new token with that name. If the
+   * first change added the new token, the revocation would come after it, and would revoke the new
+   * token too.
    */
   private synchronized List<TokenChange> takeover() {
     if (!obstacle().isEmpty()) {

@@ -29,9 +29,11 @@ public final class JournalCatchUp {
     List<JournalRecord> page = new ArrayList<>(journal.page(from, end));
     if (!page.isEmpty()) {
       long entry = page.getLast().stamp().logIndex();
-      // The records that a restore wrote may be split over pages. They all have one log index, but
-      // their number is unbounded, because a restore ends every open checkout. Splitting them is
-      // safe, because no entry of the new Raft log has that index.
+      // Extend the page to the end of the entry, except for the records that a restore wrote. Those
+      // all have the same log index, and their number is unbounded, because a restore ends every
+      // open checkout. Splitting them over pages is safe: the restored store's Raft log has no
+      // entry with that index, so a replica never applies an entry for which it has only some of
+      // the records.
       journal
           .between(from + page.size(), end)
           .takeWhile(record -> record.stamp().logIndex() == entry && !record.entry().fromRestore())

@@ -73,9 +73,9 @@ public final class OrderBackup implements MissedStateFetcher.Source<OrderPage.Ke
       rows.close();
       requireLast(page, expected);
     }
-    // The restored store begins a new Raft log after this position. The clock of that Raft log
-    // starts from zero, as in a new store. The old clock is not needed, because no purchase and no
-    // hold from before the backup can reach the new Raft log.
+    // The restored store begins a new Raft log after this position. Its log time starts from zero,
+    // as in a new store. The old log time is not needed, because the new Raft log never has to
+    // decide a purchase or a hold from before the backup.
     return new OrderPage(
         new LogPosition(1, expected.logIndex()),
         new OrderRowChange.Time(0, 0),

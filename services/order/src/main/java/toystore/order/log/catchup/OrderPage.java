@@ -17,13 +17,13 @@ import toystore.replica.MissedStateFetcher;
  *
  * @param position the Raft log position up to which the other replica had applied entries when it
  *     made the page
- * @param time the time on the Raft log's clock at this position, and the time before which
- *     tombstones have been deleted
+ * @param time the log time at this position, and the log time before which tombstones have been
+ *     deleted
  * @param complete whether this is the last page that the replica needs
  * @param ranges ranges of archived orders. A page with ranges has no {@code rows}, and is never the
  *     last page
- * @param tombstones the marks of all holds that no order may use, as of the position. Only the last
- *     page has them
+ * @param tombstones all tombstones that exist at {@code position}. A tombstone marks a hold that no
+ *     order may use. The list is empty except in the last page
  * @param next how many orders and records the fetching replica has after it installs this page
  * @param journal the page's journal records, or null if it has none; see {@link JournalCatchUp}
  */

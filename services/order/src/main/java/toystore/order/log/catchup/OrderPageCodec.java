@@ -23,8 +23,9 @@ import toystore.order.log.table.OrderRowChange;
  * The binary form in which an {@link OrderPage} travels between replicas: one version byte,
  * followed by the page as CBOR. Pages are never stored in a file.
  *
- * <p>This class also reads the older formats 1 and 2. A replica of release 2.0.0 uses them for a
- * page that has no values in the fields that were added after those formats.
+ * <p>This class writes format 3, and also reads the older formats 1 and 2. A replica of release
+ * 2.0.0 still sends a page in an older format whenever that format can express all of the page's
+ * content.
  */
 public final class OrderPageCodec {
   private static final int VERSION = 1;

@@ -56,8 +56,8 @@ public final class FirstComparison implements LeadershipListener {
   public void await(Deadline deadline) throws InterruptedException {
     while (!over) {
       limit.compareAndSet(null, Deadline.in(firstWait));
-      // Do not wait if this replica has followed another leader and has received new orders since
-      // its start. The store is then already selling, and must not pause just because this host has
+      // Do not wait if this replica has been a follower, and has received new orders since its
+      // start. The store is then already selling, and must not pause just because this host has
       // restarted.
       boolean joined = hasBeenFollower && log.head().orders() > log.ordersAtStart();
       long ageMs = Math.abs(System.currentTimeMillis() - pending.toFile().lastModified());

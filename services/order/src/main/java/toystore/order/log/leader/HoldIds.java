@@ -6,8 +6,8 @@ import toystore.internal.time.Deadline;
 
 /**
  * Creates the ids of holds. Each id contains an estimate of the <i>catalog time</i>, which is the
- * time on the clock of the catalog's Raft log. The catalog uses the time in the id to decide when
- * it may forget an ended hold.
+ * log time of the catalog's Raft log. The catalog remembers a hold for a while after the hold was
+ * used or released. It uses the time in the id to decide when it may forget the hold.
  */
 public interface HoldIds {
   /** Asks the catalog for the catalog time, unless this object can already estimate it. */

@@ -23,10 +23,11 @@ import toystore.settings.Topology;
  * Raises the store's {@link FeatureLevel}, which determines the kinds of entries that the leader
  * may propose.
  *
- * <p>Every running node supports the base level, so the leader raises the store to that level
- * without asking. It raises the store to a higher level only after every order replica and every
- * catalog replica has reported that it supports the level. An older replica would halt at an entry
- * of a level that it does not support.
+ * <p>The <i>base level</i> is the highest level of the previous release. Every running node
+ * supports it, so the leader raises the store to that level without asking the nodes. It raises the
+ * store to a higher level only after every order replica and every catalog replica has reported
+ * that it supports the level. An older replica would halt at an entry of a level that it does not
+ * support.
  */
 public final class LevelUpgrade {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -99,8 +100,9 @@ public final class LevelUpgrade {
   }
 
   /**
-   * Asks a replica for its highest level, and remembers the answer. Returns the explanation that
-   * {@link #obstacle()} shows after the replica's name if that level turns out to be too low.
+   * Asks a replica for the highest level that it supports, and remembers the answer. Returns a
+   * phrase such as "does not answer". If the replica's level is too low, {@link #obstacle()} shows
+   * this phrase after the replica's name.
    */
   private String ask(String node) {
     try {

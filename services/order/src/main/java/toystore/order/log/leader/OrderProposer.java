@@ -97,9 +97,9 @@ public final class OrderProposer {
   }
 
   /**
-   * Returns whether new orders may no longer use this id, so that proposing a purchase with it is
-   * useless. This applies to an id that is derived from an idempotency key alone, once each client
-   * has its own keys.
+   * Returns whether new orders may no longer use this order id, so that proposing a purchase with
+   * it is useless. An id that is derived from an idempotency key alone becomes outdated when the
+   * store begins to separate the keys by client. New ids then also depend on the client's name.
    */
   public boolean isOutdated(UUID orderId) {
     return log.isOutdated(orderId);
@@ -156,8 +156,8 @@ public final class OrderProposer {
 
   /**
    * Proposes fences until the log time is up to date. One entry can advance the log time by at most
-   * an hour, so it lags after the store has been idle for hours. If it caught up only after a new
-   * reservation was made, that reservation would expire too early.
+   * an hour, so the log time lags after the store has been idle for hours. If the log time caught
+   * up only after a new reservation was made, that reservation would expire too early.
    */
   private void catchUpTime(Duration timeout) throws Exception {
     while (log.clock().isFarBehind()) {
@@ -205,8 +205,8 @@ public final class OrderProposer {
   }
 
   /**
-   * Proposes a command that decides, for holds whose outcome the catalog has not learned, which of
-   * them are used by orders and which are released. This is step 7 in
+   * Proposes a command that decides the holds whose outcome the catalog has not learned. The result
+   * says which of these holds an order uses, and which are released. This is step 7 in
    * docs/internals/design/purchase.md.
    */
   public Hold.Report resolve(List<Hold.InDoubt> holds) throws Exception {

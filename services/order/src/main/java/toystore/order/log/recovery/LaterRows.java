@@ -31,8 +31,9 @@ final class LaterRows {
   private final List<JournalRecord> records = new ArrayList<>();
 
   /**
-   * The records of the current Raft log entry that have been read so far. They are buffered because
-   * a replica must have either all records of an entry or none of them; see {@code JournalCatchUp}.
+   * The journal records of the current Raft log entry that have been read so far. They are copied
+   * only once the entry is complete, because a replica must have either all records of an entry or
+   * none of them; see {@code JournalCatchUp}.
    */
   private final List<JournalRecord> entryRecords = new ArrayList<>();
 
@@ -67,9 +68,9 @@ final class LaterRows {
       }
 
       long index = record.stamp().logIndex();
-      // Accept the buffered records when a new entry begins. The records of a restore are accepted
-      // one by one: they share an index but do not come from a Raft log entry, and together they
-      // may not fit into memory.
+      // A record with a new index shows that the previous entry is complete, so copy the buffered
+      // records. The records of a restore are copied one by one instead. They share an index, but
+      // they do not come from a Raft log entry, and together they may not fit into memory.
       if (entryRecords.isEmpty() || index != lastIndex() || index == restoreIndex) {
         keepEntry();
         copyPurchases(record.orders());
@@ -88,7 +89,7 @@ final class LaterRows {
   }
 
   /**
-   * Accepts the buffered records of one entry, together with the orders that they place. These
+   * Copies the buffered records of one entry, together with the orders that they place. These
    * orders are recomputed from the records, so it does not matter if their rows in the old file are
    * damaged.
    */

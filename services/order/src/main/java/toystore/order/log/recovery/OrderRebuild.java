@@ -54,9 +54,9 @@ final class OrderRebuild {
   private static final OrderPage.Key START = new OrderPage.Key(0, 0);
 
   /**
-   * The largest number of rows that the rebuild compares between the old file and the new state to
-   * find a common running hash. A few damaged H2 pages contain fewer rows than this, so the search
-   * gets past them.
+   * The largest number of rows that the rebuild compares between the old file and the new state,
+   * going backwards, to find a row with the same running hash in both. The limit is high enough for
+   * the search to get past the rows of a few damaged H2 pages.
    */
   private static final int MAX_COMPARED = 1_000;
 

@@ -71,9 +71,10 @@ public final class OrderRecovery implements ReplicaRebuild.FromBackup<OrderLog> 
   }
 
   /**
-   * Moves the state to a Raft log position in the new term, and marks it as restored if the task
-   * requires that. Then counts the sold and reserved units, and writes them to the recovery files,
-   * from which the catalog corrects its stock.
+   * Advances the state to a Raft log position in the new term. If the task is {@code STORE}, which
+   * makes this replica the only member of a new group, also records a restore in the journal. Then
+   * counts the sold and reserved units, and writes them to the recovery files, from which the
+   * catalog corrects its stock.
    */
   @Override
   public void apply(OrderLog log, long term, RecoveryFiles.Task task, RecoveryFiles files)
@@ -82,8 +83,9 @@ public final class OrderRecovery implements ReplicaRebuild.FromBackup<OrderLog> 
     long orders = log.head().orders();
     JournalRecord record = log.journal().last();
     LoggedOrder order = orders == 0 ? null : log.lookup().byNumber(orders - 1);
-    // The new position must come after the entries of all rows. After an interrupted catch-up, some
-    // rows come from entries after the applied position.
+    // The new position must come after every Raft log entry that created one of the rows. The
+    // applied position is not enough: after an interrupted catch-up, some rows come from later
+    // entries.
     long index =
         Math.max(
             log.applied().index(),
@@ -155,9 +157,10 @@ public final class OrderRecovery implements ReplicaRebuild.FromBackup<OrderLog> 
   }
 
   /**
-   * Updates {@code uses}, which maps each product to the pools that it used most recently. Only a
-   * record that takes units from the stock is considered, because only such a record shows which
-   * pools its products used at the time of the record.
+   * Updates {@code uses}, which maps each product to the pools from which its newest sale or
+   * reservation took units. Only a record that takes units from the stock is considered. Other
+   * records, such as a cancellation, do not show which pools the product used at the time of the
+   * record.
    */
   private static void noteUses(JournalRecord record, Map<String, RecoveryFiles.Uses> uses) {
     StockMove move = record.move();

@@ -30,8 +30,8 @@ public record ByLabel(Function<OrdersSince.Sale, @Nullable String> labels, UnitC
     implements UnitCounter {
   @Override
   public void count(long timeMs, String name, long unitPriceCents, long sold, long cancelled) {
-    // The multiplications cannot overflow, because even the revenue of a whole block of orders fits
-    // into a long.
+    // The multiplications cannot overflow. One call counts at most one block of 4,096 orders, and
+    // the revenue of such a block fits into a long.
     book(timeMs, null, unitPriceCents * sold, unitPriceCents * cancelled);
   }
 

@@ -22,9 +22,10 @@ import toystore.protocol.api.SalesQuery;
  * @param end one more than the number of the last row that this index covers
  * @param entries one int for each pair of a search key and a row. The upper bits are the hash from
  *     {@link IndexKey#of}, and the lower bits are the row's position in the block
- * @param debts the changes to the set of orders that are owed a refund; see {@link #debtOf}
- * @param takings an encoded {@link SumBlock} with the block's money for each payment label; see
- *     {@link ByLabel}
+ * @param debts the changes that the block's records make to the set of orders for which staff still
+ *     owe a refund; see {@link #debtOf}
+ * @param takings an encoded {@link SumBlock} with the money that the block's rows took in and paid
+ *     back, added up by way of payment, such as cash or card; see {@link ByLabel}
  */
 @SuppressWarnings("ArrayRecordComponent") // instances are never compared
 record IndexBlock(long end, int[] entries, List<Long> debts, byte[] takings) {

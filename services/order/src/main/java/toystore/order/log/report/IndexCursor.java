@@ -22,8 +22,8 @@ public final class IndexCursor {
   private final Function<IndexBlock, @Nullable BitSet> matches;
 
   /**
-   * The positions of the candidate rows within the current block, which is the block that contains
-   * the row {@link #found}.
+   * The positions of the rows that may match, within the current block. The current block is the
+   * block that contains the row with the number {@link #found}.
    */
   private BitSet rows = new BitSet();
 

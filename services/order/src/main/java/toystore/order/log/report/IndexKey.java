@@ -15,12 +15,15 @@ public enum IndexKey {
    * the cancellations, and the steps of the pool's call-offs.
    */
   POOL(3),
-  /** Finds all refunds and payouts. This kind of key is always used with the empty name. */
+  /**
+   * Finds all refunds and payouts. This kind of key does not refer to a product or pool, so callers
+   * pass the empty string to {@link #of}.
+   */
   MONEY_BACK(4);
 
   /**
-   * The lower bits of an int, which are zero in every hash. An index entry stores the position of a
-   * row within its block in these bits.
+   * The mask for the lower bits of an index entry, which store the position of a row within its
+   * block. The upper bits store a hash from {@link #of}, whose lower bits are always zero.
    */
   static final int ROW_MASK = TableSums.BLOCK_ROWS - 1;
 

@@ -24,8 +24,8 @@ import toystore.order.journal.Journal;
  */
 public record LogIndex(TableIndex orders, TableIndex journal) {
   /**
-   * The delay before missing blocks are built. It lets the JVM of a node that has just started
-   * compile the code for sales first.
+   * The delay before missing blocks are built. In a node that has just started, the delay lets the
+   * JIT compiler first compile the code that handles sales.
    */
   private static final Duration FIRST_FILL = Duration.ofSeconds(2);
 

@@ -8,8 +8,8 @@ import toystore.internal.message.RevenuePage.Line;
 
 /**
  * The ordered and cancelled units in one block of consecutive orders or journal records, added up
- * by name, price and quarter of an hour. This class also encodes and decodes the stored form of
- * these sums. Not thread-safe.
+ * by name (usually a product's), price and quarter of an hour. This class also encodes and decodes
+ * the stored form of these sums. Not thread-safe.
  */
 final class SumBlock implements UnitCounter {
   /**

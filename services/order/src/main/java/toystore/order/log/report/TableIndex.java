@@ -117,8 +117,8 @@ public final class TableIndex {
     }
     OpenBlock block = new OpenBlock(Math.max(first, number * BLOCK_ROWS));
     database.read(connection -> readRemainingRows(block, connection));
-    // Finish the block on the thread that writes to H2. That thread only has to read the few rows
-    // that it has written since the read above.
+    // Finish the block's index on the thread that writes to H2. The read above has done most of the
+    // work, so that thread only has to index the few rows that were inserted since.
     return database
         .write(transaction -> finish(readRemainingRows(block, transaction), transaction))
         .join();
@@ -180,9 +180,10 @@ public final class TableIndex {
   }
 
   /**
-   * Passes a block's precomputed money for each payment label (see {@link ByLabel}) to a counter.
-   * Counts nothing unless a block begins at row {@code from}, has an index, and that index covers
-   * only rows before {@code end}.
+   * Passes the precomputed takings of the block that begins at row {@code from} to a counter. The
+   * takings are the block's money, added up by way of payment; see {@link ByLabel}. Counts nothing
+   * if no block begins at that row, if the block has no index, or if its index also covers the row
+   * {@code end}.
    *
    * @return the number of the first row that was not counted, which is {@code from} if nothing was
    *     counted

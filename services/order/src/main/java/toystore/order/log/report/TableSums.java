@@ -127,9 +127,9 @@ public final class TableSums {
   }
 
   /**
-   * Stores the sums of a complete block, after reading and counting the block's rows before {@code
-   * countedFrom}. Stores nothing if one of these rows cannot be read, for example because it is
-   * archived.
+   * Completes and stores the sums of a full block. The block's rows before {@code countedFrom} have
+   * not been counted yet, so this method first reads them from H2. Stores nothing if one of these
+   * rows cannot be read, for example because it is archived.
    *
    * @param counted the sums of the block's rows from {@code countedFrom} on
    */

@@ -24,10 +24,11 @@ public interface UnitCounter {
    * Counts a journal record if it is a cancellation. Other records are ignored, because the orders
    * that they place are counted from the table of orders.
    *
-   * <p>A refund's amount can differ from the unit price times the quantity. Such a refund is
-   * counted in two steps: one cancelled unit whose price is the refunded amount, and then a
-   * correction at price 0 that makes the number of units right. This way the stored sums need no
-   * new format, and a front end from a release without such refunds still reports them correctly.
+   * <p>A refund's amount can differ from the unit price times the quantity. Such a refund of n
+   * units is counted as one cancelled unit whose price is the whole amount, plus n - 1 cancelled
+   * units at price 0. Both the total amount and the total of the units are then correct. So the
+   * stored sums need no special format for such refunds, and a front end of an older release, which
+   * does not support them, still reports them correctly.
    */
   default void count(JournalRecord record) {
     if (record.entry() instanceof OrderCancelled made) {

@@ -28,9 +28,10 @@ public final class UnitTally {
   }
 
   /**
-   * The sum above which a new line is begun, so that a sum cannot overflow. Sums can be huge,
-   * because some callers count cents as units. The limit leaves enough room to add the total of the
-   * largest basket, or a line of previously stored sums.
+   * The limit for the sums of one line. Once a sum exceeds it, further units go into a new line, so
+   * that no sum can overflow. Sums can be huge, because some callers count cents as units. The
+   * limit is far enough below the maximum of a long for one more addition, even of the largest
+   * basket's total or of a line of previously stored sums.
    */
   private static final long MAX_UNITS = 1L << 61;
 

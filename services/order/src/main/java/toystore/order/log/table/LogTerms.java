@@ -80,7 +80,11 @@ public final class LogTerms implements LeadershipListener {
         : List.of(new TermStarted(from.index() + 1, UNKNOWN, null), started(to.index(), to.term()));
   }
 
-  /** Adds the terms among the row changes that were written to H2 together with a fetched state. */
+  /**
+   * Remembers the terms that began while this replica fetched a state instead of applying entries.
+   * {@code changes} are the row changes that were written to H2 for that state. Changes of other
+   * kinds are ignored.
+   */
   public void install(List<OrderRowChange> changes) {
     for (OrderRowChange change : changes) {
       if (change instanceof TermStarted term) {

@@ -19,8 +19,8 @@ public final class OrderIds implements IdIndex.Rows<PlacedOrder> {
   private OrderIds() {}
 
   /**
-   * Opens the index of order ids. Also drops the H2 indexes that the first schema scripts create,
-   * because this index replaces them.
+   * Opens the index of order ids. Also drops H2's own indexes on the tables of orders. The oldest
+   * schema scripts create those indexes, but this index replaces them.
    */
   public static IdIndex<PlacedOrder> open(Database database) {
     IdIndex<PlacedOrder> index = IdIndex.open(database, "order_id_hashes", new OrderIds());

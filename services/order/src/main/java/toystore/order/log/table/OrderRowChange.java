@@ -13,8 +13,9 @@ public sealed interface OrderRowChange {
   record Placed(LoggedOrder row) implements OrderRowChange {}
 
   /**
-   * The small row that replaces an archived order when its full row is dropped. Each order is a
-   * separate change, so that the limit on pending changes also limits the memory for these rows.
+   * The small row that replaces an archived order when its full row is dropped. Each such row is a
+   * change of its own, rather than a part of {@link Dropped}. The number of changes that wait for
+   * H2 is limited, so this also limits the memory that these rows take.
    */
   record Remains(ArchivedOrder order) implements OrderRowChange {}
 

@@ -38,9 +38,11 @@ import toystore.replica.RecordTable;
 public final class OrderTables {
   /**
    * The schema script that creates the tables of archived orders. Unlike the other scripts, it only
-   * runs when the first orders are archived. An older version that does not support archiving
-   * refuses a file in which this script has run. It must refuse the file from then on, because it
-   * would mistake the dropped orders for damage, but it can use the file until then.
+   * runs when the first orders are archived.
+   *
+   * <p>A release that does not support archiving refuses a file in which this script has run. That
+   * is intended, because such a release would mistake the dropped orders for damage. Running the
+   * script late keeps the file usable for such a release until orders are actually dropped.
    */
   private static final String ARCHIVE = "V4__archive.sql";
 
@@ -235,8 +237,8 @@ public final class OrderTables {
   /** Returns those of the given holds to which an order refers. Reads all rows. */
   static Set<UUID> holdsWithOrder(Connection connection, Set<UUID> holds) throws SQLException {
     Set<UUID> withOrder = new HashSet<>();
-    // This loop looks up each row in the set of holds. If the query contained the holds, H2 would
-    // compare each row with every hold.
+    // Read the hold id of every order, and look it up in the Java set. If the holds were part of
+    // the SQL query, H2 would compare each row with every hold.
     try (PreparedStatement select =
         connection.prepareStatement(
             "SELECT number, hold_id FROM orders WHERE number > ? ORDER BY number LIMIT ?")) {

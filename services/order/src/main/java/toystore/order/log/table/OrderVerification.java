@@ -62,8 +62,8 @@ public final class OrderVerification {
   public static void verifyNewest(Database database) {
     if (database.readForLog(InterruptedCommit::wasUndone)) {
       // An interrupted H2 commit was undone when the file was opened. Release 2.0.0 may have marked
-      // orders of that commit as checked, and these orders would be reported as missing. So forget
-      // how far the checks had got.
+      // orders of that commit as checked. These orders are gone, so the checks would report them as
+      // missing. To prevent this false alarm, delete the saved progress of all checks.
       database.write(transaction -> Sql.update(transaction, "DELETE FROM verified")).join();
       database.write(InterruptedCommit::forget).join();
     }
@@ -162,8 +162,9 @@ public final class OrderVerification {
   }
 
   /**
-   * Returns the first orders, which the check at a start skips. That check covers the orders after
-   * them: all orders that were added since the last start, but at most {@code maxRows}.
+   * Returns the prefix of the orders that the check at a replica's start skips. The check covers
+   * all orders after this prefix. These are the orders that were added since the last start, but at
+   * most the newest {@code maxRows}.
    */
   public static LogPrefix skippedAtStart(Connection connection, int maxRows) throws SQLException {
     LogPrefix verified = verifiedAtStart(connection).orLonger(OrderTables.archived(connection));

@@ -43,9 +43,10 @@ public record RemainingRows(@Nullable Database file) {
   }
 
   /**
-   * Returns how many rows a table has had, including dropped rows, or -1. Damage can hide the last
-   * row or change its number. So this method computes the count both from the highest row number
-   * and from the table's size, and returns the larger result.
+   * Returns how many rows a table has had, including dropped rows, or -1 if the table is
+   * unreadable. Damage can hide the last row or change its number. So this method computes the
+   * count both from the highest row number and from the table's size, and returns the larger
+   * result.
    */
   private long count(String table, DatabaseWork<Long> dropped) {
     return Math.max(
