@@ -10,8 +10,9 @@ final class AppliedEntryWaits {
       new ConcurrentSkipListMap<>();
 
   /**
-   * Returns a future for the entry at this index. The caller must then call {@link #complete},
-   * because the entry may already be applied.
+   * Returns a future that completes when the entry at this index has been applied. The entry may
+   * already be applied, so the caller must then call {@link #complete} with the current applied
+   * index.
    */
   CompletableFuture<Void> add(long index) {
     return waits.computeIfAbsent(index, i -> new CompletableFuture<>());

@@ -54,9 +54,10 @@ final class DirectorySync implements RaftStorageMetadataFile {
         "startlogsegment",
         () -> {
           sync.segmentChanged(false);
-          // Ratis starts a new segment for the first entry of a log, and for the first entry after
-          // a truncation. In these two cases, it would wrongly regard the index of the entry as
-          // already synced.
+          // Reset Ratis's record of the indexes that it has synced. Otherwise it would regard two
+          // kinds of entries as synced before their fsync: the first entry of a log, and the first
+          // entry after a truncation. Ratis starts a new segment before it writes either kind, so
+          // this hook runs in time.
           RatisWrites.resetSyncedIndex(division.getRaftLog());
         });
     RatisTimers.afterTask(division.getMemberId(), "truncatelog", () -> sync.segmentChanged(true));

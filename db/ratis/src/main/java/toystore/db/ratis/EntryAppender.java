@@ -32,12 +32,15 @@ final class EntryAppender extends GrpcLogAppender {
   private volatile @Nullable JoinedRound joined;
 
   /**
-   * The call id of the last request that was sent. The next two fields are the call id of the last
-   * request that was sent for a round, and the highest call id that the follower has answered.
+   * The call id of the last request that was sent. Ratis numbers its requests with increasing call
+   * ids.
    */
   private volatile long sentCallId = -1;
 
+  /** The call id of the last request that was sent to obtain the confirmation for a round. */
   private volatile long roundCallId = -1;
+
+  /** The highest call id that the follower has answered. */
   private final AtomicLong answeredCallId = new AtomicLong(-1);
 
   EntryAppender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
@@ -81,17 +84,17 @@ final class EntryAppender extends GrpcLogAppender {
         && callId >= last.firstCallId()
         && reply.getResult() != AppendEntriesReplyProto.AppendResult.NOT_LEADER
         && last.round().confirmedBy(getFollowerId())) {
-      // This reply has completed the round, so put an event into the leader's event queue. Whenever
-      // that queue is idle, Ratis may transfer leadership by itself, before RatisMonitor has
-      // prepared the transfer.
+      // This reply has completed the round. Put an event into the leader's event queue, so that the
+      // queue does not become idle while the leader serves only reads. When the queue is idle,
+      // Ratis may transfer leadership by itself, before RatisMonitor has prepared the transfer.
       getLeaderState().onFollowerSuccessAppendEntries(getFollower());
     }
   }
 
   /**
-   * Returns whether the current round needs an extra heartbeat, because no request has been sent
-   * since the round began. A follower that has not yet answered the request of an earlier round
-   * gets only the regular heartbeats.
+   * Returns whether an extra heartbeat must be sent now, because no request has gone to the
+   * follower since the current round began. Returns false while the follower has not answered the
+   * request of an earlier round, so a silent follower gets only the regular heartbeats.
    */
   private boolean roundNeedsRequest() {
     JoinedRound last = joined;
@@ -146,9 +149,10 @@ final class EntryAppender extends GrpcLogAppender {
   /**
    * Creates the next request for the follower, or returns null if there is nothing useful to send.
    *
-   * <p>While entries are in flight, a heartbeat cannot tell the follower which entries are
-   * committed. Ratis would nevertheless send heartbeats without pause until the follower has the
-   * new commit index. During that time, this method allows only the heartbeats that are due.
+   * <p>When the commit index has advanced, Ratis sends heartbeats without pause until the follower
+   * has the new index. These heartbeats are useless while a request with entries is in flight:
+   * Ratis then omits their previous entry, without which the follower cannot advance its commit
+   * index. During that time, this method allows only the heartbeats that are due anyway.
    */
   @Override
   public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)

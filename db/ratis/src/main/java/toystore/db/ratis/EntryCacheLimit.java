@@ -88,9 +88,10 @@ final class EntryCacheLimit {
   private void evict() {
     SegmentedRaftLog log = (SegmentedRaftLog) files.division().getRaftLog();
     DivisionInfo info = files.division().getInfo();
-    // Ratis can reload an evicted segment only if its file has its final name, so only such
-    // segments may be evicted. A closed segment that ends before a committed entry is never
-    // truncated, and its file is therefore never renamed.
+    // Closing or truncating a segment renames its file, and Ratis cannot reload an evicted segment
+    // while that rename is pending. So evict only segments whose files already have their final
+    // names. These are the closed files that end before the commit index, because committed entries
+    // are never truncated.
     long committed = log.getLastCommittedIndex();
     List<RatisSegment.Name> complete =
         files.names().stream().filter(name -> !name.open() && name.last() < committed).toList();

@@ -42,9 +42,9 @@ record EntryFrame(int start, int message, int end) {
   }
 
   /**
-   * Returns whether the stored checksum is wrong, as far as it has been written. Only the bytes of
-   * the checksum before the offset {@code written} are compared, so the result is false if there
-   * are no such bytes.
+   * Returns whether the stored checksum differs from the checksum of the entry's bytes. A crash may
+   * have cut the stored checksum short, so only its bytes before the offset {@code written} are
+   * compared. Returns false if no byte of the checksum lies before that offset.
    */
   boolean contradictsItsChecksum(ByteBuffer bytes, int written) {
     int checksum = end - CHECKSUM_BYTES;

@@ -111,8 +111,10 @@ final class EntryReceiver implements InvocationHandler {
     }
     boolean takeover = method.getName().equals("startLeaderElection");
     if (takeover && !((RatisTransport) server.getFactory()).serves()) {
-      // Refuse a transfer of leadership. If this member has restarted quickly, the leader still has
-      // the priority of the previous process, and may choose this member before it serves clients.
+      // Refuse to take over leadership while this member does not serve clients. The leader
+      // normally skips such a member, because its election priority is 0. But after a quick
+      // restart, the member still has the priority that its previous process set, so the leader may
+      // choose it.
       throw new IOException(server.getId() + " does not serve clients");
     }
     if (takeover
@@ -126,11 +128,13 @@ final class EntryReceiver implements InvocationHandler {
   }
 
   /**
-   * Limits the commit index of a request that has no previous entry to the entries in that request.
+   * Lowers the commit index of a request whose field {@code previousLog} is absent, so that the
+   * follower can commit only the entries in that request.
    *
-   * <p>Ratis treats such a request as if its previous entry had the index 0. The follower would
-   * therefore commit one entry of its own log that it has not compared with the leader's log. It
-   * would then refuse forever to replace that entry.
+   * <p>Ratis treats such a request as if its entries came after the index 0, although 0 is the
+   * first index of a log. The follower would therefore commit one entry too many: an entry of its
+   * own log that it has not compared with the leader's log. It would then refuse forever to replace
+   * that entry.
    */
   private static AppendEntriesRequestProto withLimitedCommitIndex(
       AppendEntriesRequestProto request) {
@@ -144,14 +148,14 @@ final class EntryReceiver implements InvocationHandler {
   /**
    * Delivers the leader's notice that this member must fetch and install the leader's state.
    *
-   * <p>When Ratis adopts an installed state, it drops the queued disk writes, although their
-   * entries stay in its log (RATIS-2902). This method therefore refuses a notice while writes are
-   * queued, and the leader repeats the notice. No new writes can be queued afterwards, because
-   * Ratis accepts no entries during an install.
+   * <p>After the state has been installed, Ratis drops its queued disk writes, but still regards
+   * their entries as part of its log (RATIS-2902). This method therefore refuses a notice while
+   * writes are queued, and the leader repeats the notice. No new writes can be queued after a
+   * notice is accepted, because Ratis accepts no entries during an install.
    *
-   * <p>If Ratis fails to write the list of members from a notice, it keeps the list only in memory,
-   * and does not try the write again when the notice is repeated. This method then passes the list
-   * to the state machine, which stores it or halts the member.
+   * <p>A notice can contain the list of members. If Ratis fails to write that list to the disk, it
+   * keeps the list only in memory, and does not retry the write when the notice is repeated. This
+   * method then passes the list to the state machine, which stores it or halts the member.
    */
   private InstallSnapshotReplyProto receiveNotice(InstallSnapshotRequestProto notice)
       throws IOException {
@@ -189,14 +193,16 @@ final class EntryReceiver implements InvocationHandler {
   private CompletableFuture<AppendEntriesReplyProto> receiveEntries(
       RaftLog log, AppendEntriesRequestProto request) throws IOException {
     TermIndex last = TermIndex.valueOf(request.getEntriesList().getLast());
-    // Deliver the request normally if it has new entries. Do the same if it begins with a committed
-    // entry, because Ratis rejects such a request before it forgets any configuration.
+    // Two kinds of requests cannot make Ratis forget a configuration, and are delivered normally: a
+    // request with entries that the log lacks, and a request whose first entry is already
+    // committed. Ratis rejects the second kind before it changes anything.
     if (request.getEntries(0).getIndex() <= log.getLastCommittedIndex() || !log.contains(last)) {
       return append(request);
     }
-    // The log already contains all entries of the request, but they may not be on the disk yet. The
-    // flush index alone does not show this: while a truncation is queued, the index still includes
-    // the entries that the truncation will remove.
+    // The log already contains all entries of the request, but they may not be on the disk yet.
+    // Check both the write queue and the flush index (the last index that Ratis has synced). The
+    // flush index alone is not enough: while a truncation is queued, it still refers to the old
+    // entries that the truncation will remove.
     if (RatisWrites.areQueued(log) || log.getFlushIndex() < last.getIndex()) {
       // Ratis would acknowledge the entries at once, before they are durable. After this failure,
       // the leader sends them again.
@@ -219,9 +225,10 @@ final class EntryReceiver implements InvocationHandler {
     if (request.getEntriesList().stream().noneMatch(LogEntryProto::hasConfigurationEntry)) {
       return server.appendEntriesAsync(request);
     }
-    // The follower would reject the second delivery if the first delivery had committed the
-    // entries. Therefore neither delivery carries the commit index. The follower learns that index
-    // from the next request.
+    // The request contains a configuration, so deliver it twice (see the class comment). Remove the
+    // commit index from both deliveries. Otherwise the first delivery could commit the entries, and
+    // Ratis would then reject the second delivery. The follower learns the commit index from the
+    // next request.
     AppendEntriesRequestProto uncommitted =
         request.toBuilder().setLeaderCommit(RaftLog.INVALID_LOG_INDEX).build();
     CompletableFuture<AppendEntriesReplyProto> first = server.appendEntriesAsync(uncommitted);

@@ -107,7 +107,10 @@ final class PeerConnections implements AutoCloseable {
         .anyMatch(c -> c.getState(true) == ConnectivityState.TRANSIENT_FAILURE);
   }
 
-  /** Replaces the connections after a failed request, unless they are still being established. */
+  /**
+   * Replaces the connections to a member after a request to it has failed. Does nothing unless at
+   * least one of the connections is established.
+   */
   synchronized void requestFailed(RaftPeerId member) {
     if (channels(member).stream().anyMatch(c -> c.getState(false) == ConnectivityState.READY)) {
       reconnect(member);

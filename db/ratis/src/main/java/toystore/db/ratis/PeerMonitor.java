@@ -45,7 +45,7 @@ final class PeerMonitor {
     RaftPeerId leader = division.getInfo().getLeaderId();
     if (lastLeader != null && !lastLeader.equals(leader)) {
       // Fail the requests that are still pending at the former leader, which may never answer. A
-      // read barrier that waits for such a request then retries with the new leader.
+      // linearizable read that waits for one of these requests then retries with the new leader.
       toLeader.reconnect(lastLeader);
     }
     lastLeader = leader;

@@ -19,9 +19,10 @@ import toystore.db.log.StoredFiles;
 import toystore.db.log.files.DurableFiles;
 
 /**
- * The directory in which Ratis stores the vote and the Raft log of a member. The files must be
- * checked before the member starts, because Ratis takes part in elections immediately. Ratis cannot
- * distinguish a log that has lost its last entries from a log that is merely behind.
+ * The directory in which Ratis stores the vote and the Raft log of a member. This class checks the
+ * files before the member starts, because a started member takes part in elections immediately.
+ * Ratis itself would not notice that the log has lost its last entries, because such a log looks
+ * like the log of a member that is merely behind.
  */
 final class RatisDirectory {
   static final String ENGINE = "ratis";
@@ -68,9 +69,10 @@ final class RatisDirectory {
   }
 
   /**
-   * Reads and verifies all files. Then rewrites the vote and the open segment, because the last
-   * fsync of a crashed process may have failed. The rewritten segment omits any write that the
-   * crash interrupted.
+   * Reads and verifies all files. Then rewrites the vote and the open segment (the segment to which
+   * Ratis was appending). If the last fsync of a crashed process failed, their content may be only
+   * in the page cache, and the rewrite makes it durable. The rewritten segment omits any write that
+   * the crash interrupted.
    *
    * @return the contents, or null if there is neither a vote nor a log
    */
@@ -91,8 +93,9 @@ final class RatisDirectory {
     } catch (IOException e) {
       throw new DamagedException(String.valueOf(e.getMessage()));
     }
-    // Skip this check if the members of the group have ever changed, because the vote can then be
-    // for a member that has since been removed.
+    // A vote for an unknown member indicates a damaged file. Skip this check if the members of the
+    // group have ever changed, because the vote can then be for a member that has since been
+    // removed.
     if (!group.changed()
         && !vote.votedFor().isEmpty()
         && group.members().stream().noneMatch(m -> m.name().equals(vote.votedFor()))) {
@@ -115,13 +118,13 @@ final class RatisDirectory {
   /**
    * Deletes two files with lists of members that could keep Ratis from starting.
    *
-   * <p>The bootstrap file contains the members of the very first start. Ratis would refuse to start
-   * with any other members, although each start passes the right members to it. This file is always
-   * deleted.
+   * <p>The bootstrap file lists the members that the group had at this member's very first start.
+   * Ratis would refuse to start if the list that it is given has changed since then. This file is
+   * always deleted. It is not needed, because each start passes the right members to Ratis.
    *
-   * <p>The file with the current members is deleted only if it is corrupt, which a full disk can
-   * cause. No information is lost: this member halted when that write failed, so its Raft log or
-   * the leader still has the list.
+   * <p>The file with the current members is deleted only if it is corrupt, which can happen if the
+   * disk was full when Ratis wrote it. No information is lost: this member halted when that write
+   * failed, so its Raft log or the leader still has the list.
    */
   private void deleteUnusableMembers() throws IOException {
     Files.deleteIfExists(current.resolve("raft-meta.bootstrap"));

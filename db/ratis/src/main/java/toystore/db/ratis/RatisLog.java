@@ -191,9 +191,10 @@ final class RatisLog implements ReplicatedLog {
             .build();
     try {
       RaftServer.Division division = division();
-      // Refuse a command for another term before Ratis sees it. The state machine would also refuse
-      // it, but Ratis would then never free the command's slot in its queue of pending requests
-      // (RATIS-2722). Once all slots had leaked, this leader would refuse every command.
+      // The caller may have restricted the command to one term. If the current term is different,
+      // refuse the command before Ratis sees it. The state machine would also refuse it, but Ratis
+      // would then never free the command's slot in its queue of pending requests (RATIS-2722).
+      // Once all slots had leaked, this leader would refuse every command.
       if (!submission.allows(division.getInfo().getCurrentTerm())) {
         throw new IOException("the command is for another term");
       }
@@ -222,9 +223,10 @@ final class RatisLog implements ReplicatedLog {
   }
 
   /**
-   * Confirms that this member still leads, and returns the index up to which a barrier must wait.
-   * Tries a round of heartbeats first, and commits a no-op entry if that round fails. The no-op is
-   * submitted on another thread, because the thread that fails a round may hold locks of Ratis.
+   * Confirms that this member still leads, and returns the index up to which it must apply entries
+   * before a linearizable read ({@link #barrier}). Tries a round of heartbeats first, and commits a
+   * no-op entry if that round fails. The no-op is submitted on another thread, because the thread
+   * that reports the failure of the round may hold locks of Ratis.
    */
   private CompletableFuture<Long> confirmAsLeader() {
     try {

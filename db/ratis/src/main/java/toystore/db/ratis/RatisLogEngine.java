@@ -112,9 +112,10 @@ public final class RatisLogEngine implements LogEngine {
     }
 
     /**
-     * Deletes all entries of a Raft log that ends before the recovered position of the state
-     * machine. Ratis cannot continue such a log, and the state machine already contains the changes
-     * of all its entries. The newest file is deleted first, so that a crash leaves no gap.
+     * Deletes all entries of the Raft log. This is needed if the state machine is ahead of the last
+     * entry, because Ratis cannot append to a log that ends before the applied position. Nothing is
+     * lost, because the state machine already contains the changes of all these entries. The newest
+     * file is deleted first, so that a crash leaves no gap.
      */
     private void deleteLog() throws IOException {
       for (Path file : contents.files().reversed()) {

@@ -61,8 +61,9 @@ record RatisLogFiles(RaftServer.Division division, Path directory)
         .anyMatch(name -> name.open() || name.last() >= synced)) {
       return true;
     }
-    // It is normal to find no file if Ratis has emptied the log because this member fetched the
-    // state of another member. The log gets a new file with its next entry.
+    // No file contains the last synced entry. That is not a loss if the log does not contain this
+    // entry either: Ratis empties the log when this member fetches the state of another member, and
+    // creates a new file only for the next entry.
     TermIndex last = log.getLastEntryTermIndex();
     return last == null || last.getIndex() < synced || log.getStartIndex() > synced;
   }

@@ -147,9 +147,10 @@ final class RatisMembership implements GroupMembership {
 
   private void attempt(Change change, long deadline)
       throws IOException, InterruptedException, ExecutionException, TimeoutException {
-    // Commit a no-op entry first, to confirm that this member still leads and that no other leader
-    // has changed the members. If a change has no effect on this member's list, Ratis reports
-    // success without asking any other member.
+    // Commit a no-op entry first, to confirm that this member still leads and that its list of
+    // members is current. Ratis does not always check this: if the requested list equals this
+    // member's own list, which may be outdated, Ratis reports success without asking any other
+    // member.
     long committed = log.commitNoOp().get(deadline - System.nanoTime(), NANOSECONDS).index();
     List<RaftPeer> present = peers();
     SetConfigurationRequest request =

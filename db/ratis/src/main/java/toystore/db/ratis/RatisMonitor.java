@@ -37,9 +37,9 @@ import toystore.db.log.watch.CommitStallDetector;
  * the process if Ratis has stopped, or if this member leads but fails to commit its commands.
  *
  * <p>Ratis stores a priority for each member in the configuration of the group. The priority is
- * normally the id of the member. It is 0 while the member is not serving clients, could not serve
- * them as the leader, or declines leadership. Ratis also transfers leadership by priority on its
- * own, but only while no commands are submitted.
+ * normally the id of the member. It is 0 while the member should not lead: if it is not answering
+ * clients, if it cannot reach a service that a leader needs, or if it declines leadership. Ratis
+ * also transfers leadership by priority on its own, but only while no commands are submitted.
  */
 final class RatisMonitor implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(RatisMonitor.class.getName());
@@ -55,8 +55,9 @@ final class RatisMonitor implements AutoCloseable {
   private final Member self;
 
   /**
-   * The numeric id of each member, by name. Ratis stores only priorities, not ids. For a member
-   * that is not in the settings, the highest priority seen so far therefore serves as its id.
+   * The numeric id of each member, by name. The ids come from the settings, because Ratis stores
+   * only priorities. For a member that is not in the settings, the id is taken to be the highest
+   * priority that this member has ever been seen to have.
    */
   private final Map<String, Integer> ids = new HashMap<>();
 
@@ -246,10 +247,11 @@ final class RatisMonitor implements AutoCloseable {
   }
 
   /**
-   * Sets the priority of members that do not respond to 0, for two reasons. Ratis transfers
-   * leadership only to the member with the highest priority, even if that member is down. And when
-   * such a member restarts, Ratis would make it the leader as soon as its Raft log is running,
-   * before it serves clients. A restarted member restores its own priority once it serves clients.
+   * Gives the priority 0 to the members in {@code silent}, which do not respond. There are two
+   * reasons. First, Ratis transfers leadership only to the member with the highest priority, even
+   * if that member is down. Second, when a member with the highest priority restarts, Ratis would
+   * make it the leader as soon as its Raft log is running, before it serves clients. A restarted
+   * member restores its own priority once it serves clients.
    */
   private void withdrawPriority(List<RaftPeer> peers, List<RaftPeer> silent) {
     var _ =
@@ -310,8 +312,9 @@ final class RatisMonitor implements AutoCloseable {
 
   /**
    * Returns whether one of the given members is alive and has a priority above 0, so that it could
-   * take over. Without this check, the service would prepare for a transfer of leadership that
-   * never happens.
+   * take over leadership. Check this before calling {@link LogListener#readyForTransfer}, because
+   * that call makes the order or catalog service prepare for a transfer. Without a successor, the
+   * transfer would never happen.
    */
   private static boolean hasSuccessor(List<RaftPeer> peers, DivisionInfo info) {
     Map<String, FollowerStatus> followers = FollowerStatus.of(info);
@@ -324,8 +327,9 @@ final class RatisMonitor implements AutoCloseable {
    * have.
    *
    * <p>A leader that does not serve clients lowers its priority to 0 only when a possible successor
-   * has kept up with the Raft log for some time. That delay lets a follower that does not serve
-   * clients either lower its own priority first, so it is not chosen as the successor.
+   * has kept up with the Raft log for some time. That follower may itself be unable to serve
+   * clients. The delay gives it time to lower its own priority first, so that it is not chosen as
+   * the successor.
    *
    * @param ready the followers that have kept up with the Raft log for long enough to take over
    */
@@ -342,10 +346,11 @@ final class RatisMonitor implements AutoCloseable {
     int wanted = yields ? 0 : priority.wanted(leads, System.nanoTime());
     boolean differs =
         peers.stream().anyMatch(p -> p.getId().equals(server.getId()) && p.getPriority() != wanted);
-    // A follower cannot rely on its own copy of the configuration: after "toyctl heal", it lacks
-    // the entry that set its priority to 0. It therefore sends the request until a leader has
-    // accepted it once. This is cheap, because Ratis appends no entry for a change that has no
-    // effect.
+    // A follower cannot rely on its own copy of the configuration. After "toyctl heal", that copy
+    // may show the wanted priority, because the follower lacks the entry in which the leader set
+    // the priority to 0. A follower therefore requests its wanted priority until a leader has
+    // accepted the request once. This is cheap, because Ratis appends no entry for a change that
+    // has no effect.
     if (!differs && (leads || wanted == confirmedPriority)) {
       return;
     }
@@ -363,8 +368,9 @@ final class RatisMonitor implements AutoCloseable {
 
   private boolean changeConfiguration(List<RaftPeer> peers, List<RaftPeer> changed) {
     try {
-      // Change nothing if this member's files were deleted. It would fail to store the new
-      // configuration and halt, although its process may hold the last copy of the data.
+      // Change no priority if this member's Raft files were deleted while it runs. The member would
+      // fail to store the new configuration, and would halt. It must keep running, because its open
+      // files may be the last copy of the data.
       if (RatisLogFiles.of(server.getDivision(group)).exist()) {
         leaderCalls.changeConfiguration(peers, changed);
         LOG.log(Level.INFO, "{0} has set the priorities: {1}", self.name(), changed);

@@ -17,10 +17,11 @@ import toystore.db.log.Member;
 /**
  * The properties of Ratis, with the reason for each value that differs from the default.
  *
- * <p>Two changes to the threads that send entries do not raise the throughput: {@code
- * raft.server.log.appender.wait-time.min} is 0, and {@link EntryAppender} wakes these threads less
- * often. Their purpose is that a read barrier never has to wait for such a thread to finish a
- * sleep.
+ * <p>The leader's threads that send entries are tuned in two ways: they do not sleep between
+ * requests ({@code raft.server.log.appender.wait-time.min} is 0), and {@link EntryAppender} wakes
+ * them only if they have something to send. Neither change raises the throughput. The purpose is
+ * that a linearizable read, which needs these threads to send a heartbeat, never waits for one of
+ * them to finish a sleep.
  */
 final class RatisProperties {
   /** How long a member waits for the response of another member. */
@@ -31,9 +32,10 @@ final class RatisProperties {
 
   /**
    * The maximum length of a command. The remaining 128 bytes of {@link #MAX_APPEND} are for the
-   * other fields of the log entry, and for its frame (the length and the checksum). The frame must
-   * fit too: Ratis writes an entry that fits the limit only without its frame, but cannot read that
-   * entry at the next start (RATIS-2717).
+   * other fields of the log entry, and for its frame (the length and the checksum). Ratis ignores
+   * the frame when it checks the size of an entry for writing, but includes it when it reads. An
+   * entry whose frame exceeds the limit would thus be written, and be unreadable at the next start
+   * (RATIS-2717).
    */
   static final int MAX_COMMAND_BYTES = MAX_APPEND.getSizeInt() - 128;
 
@@ -61,8 +63,9 @@ final class RatisProperties {
     RaftClientConfigKeys.Rpc.setRequestTimeout(p, time(REQUEST_TIMEOUT));
     elections(p, settings);
     log(p, settings);
-    // Ratis does not need to keep results for retries. A retried command has the same order id, so
-    // the state machine recognizes the retry itself.
+    // Let Ratis's cache of results for retried requests expire quickly, because the store does not
+    // need it. A retried command has the same order id as the first attempt, so the state machine
+    // recognizes the retry itself.
     RaftServerConfigKeys.RetryCache.setExpiryTime(p, time(Duration.ofSeconds(1)));
     return p;
   }
@@ -107,9 +110,10 @@ final class RatisProperties {
     RaftServerConfigKeys.Write.setByteLimit(p, QUEUE_BYTES);
     RaftServerConfigKeys.Log.Appender.setBufferByteLimit(p, MAX_APPEND);
     RaftServerConfigKeys.Log.Appender.setBufferElementLimit(p, QUEUE_ELEMENTS);
-    // Allow only one request in flight. Each rejected request makes the leader send entries again
-    // from an earlier index. With several requests in flight, these duplicates are rejected too,
-    // and under load the follower never catches up.
+    // Allow only one request in flight to each follower. When a follower rejects a request, the
+    // leader sends entries again from an earlier index. With several requests in flight, each
+    // rejection would cause its own resend. The follower would reject the duplicates too, and under
+    // load it would never catch up.
     GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(p, 1);
     RaftServerConfigKeys.Log.Appender.setRetryPolicy(p, "10ms,20,250ms,2000000000");
     // The leader need not pause between requests to form batches. The entries that arrive while one

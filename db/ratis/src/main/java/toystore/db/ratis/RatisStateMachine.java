@@ -194,7 +194,10 @@ final class RatisStateMachine extends BaseStateMachine {
     return state.apply(position, command);
   }
 
-  /** Reports entries that a member receives, sends or applies to its {@link EntryCacheLimit}. */
+  /**
+   * Tells a member's {@link EntryCacheLimit} that the member has received, sent or applied these
+   * entries.
+   */
   static void entriesUsed(RaftServer.Division division, List<LogEntryProto> entries) {
     EntryCacheLimit limit = ((RatisStateMachine) division.getStateMachine()).cacheLimit;
     if (limit != null) {
@@ -248,9 +251,10 @@ final class RatisStateMachine extends BaseStateMachine {
   /**
    * Makes the state durable on the calling thread, and returns a future that is already complete.
    *
-   * <p>The caller is the thread that applies entries, and it must block here. The same thread also
-   * takes over the position of an installed state. A result that arrived asynchronously could
-   * overwrite that newer position.
+   * <p>This method blocks on purpose, so that it sets {@link #durable} on the thread that applies
+   * entries. That thread also sets the field after a state has been installed. If this method
+   * finished asynchronously, it could overwrite the position of the installed state with an older
+   * position.
    */
   private CompletableFuture<LogPosition> persistNow() {
     try {

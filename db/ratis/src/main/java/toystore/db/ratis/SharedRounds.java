@@ -5,10 +5,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets concurrent read barriers share one round trip to the other members. Each round finds a log
- * index that covers all entries committed before the round began. A barrier that begins during a
- * round waits for the next round, because the running round may miss entries that were committed
- * after it began.
+ * Lets concurrent linearizable reads share one <i>round</i>: a round trip to the other members that
+ * finds a read index. This index is at least the index of every entry that was committed before the
+ * round began. A read that arrives during a round waits for the next round, because entries may
+ * have been committed between the start of the running round and the arrival of the read.
  */
 final class SharedRounds {
   private final Supplier<CompletableFuture<Long>> runRound;
@@ -18,14 +18,13 @@ final class SharedRounds {
   /**
    * Creates an instance in which no round is running.
    *
-   * @param runRound runs a round, and returns a log index that covers all entries committed before
-   *     the round
+   * @param runRound runs one round, and returns its read index
    */
   SharedRounds(Supplier<CompletableFuture<Long>> runRound) {
     this.runRound = runRound;
   }
 
-  /** Returns the log index from the first round that begins after this call. */
+  /** Returns a future for the read index of the first round that begins after this call. */
   synchronized CompletableFuture<Long> join() {
     CompletableFuture<Long> mine = next == null ? new CompletableFuture<>() : next;
     next = mine;

@@ -25,16 +25,17 @@ import toystore.db.log.threads.PeriodicTask;
  * election. That follower therefore goes first: its timeout is halfway between the minimum and the
  * maximum election timeout. The other followers wait for the maximum.
  *
- * <p>While machines are slow, this timer also waits for the extra time that the member's {@link
- * Patience} computes, unless the leader refuses connections. Ratis must not begin an election by
- * itself in the meantime. It begins none while the follower has an outstanding operation, so this
- * timer registers itself as an outstanding operation while it waits.
+ * <p>While machines are slow, this timer adds to the timeout the <i>extra time</i> that the
+ * member's {@link Patience} computes, unless the leader refuses connections. Ratis must not begin
+ * an election by itself during the longer wait. Ratis counts a follower's outstanding operations,
+ * and begins no election while that counter is above 0. This timer therefore increments the counter
+ * while it waits.
  */
 final class SilentLeaderTimer implements AutoCloseable {
   /**
-   * If this thread oversleeps by more than this time, the process was probably paused. The timer
-   * then postpones its check by this time, because messages from the leader may have arrived and
-   * still be unread.
+   * The longest normal oversleep of the timer's thread. A longer oversleep means that the process
+   * was probably paused. The timer then postpones its check by this many milliseconds, because
+   * messages from the leader may have arrived during the pause and still be unread.
    */
   private static final long MAX_OVERSLEEP_MS = 50;
 
@@ -100,9 +101,10 @@ final class SilentLeaderTimer implements AutoCloseable {
       long timeoutMs = leader != null && isPreferredSuccessor(leader) ? (minMs + maxMs) / 2 : maxMs;
       long silentMs = ((Timestamp) field(follower, "lastRpcTime")).elapsedTimeMs();
       if (leader == null) {
-        // No leader is known, so an election may be in progress. Give its winner the extra time to
-        // send its first message. After that, leave the next election to Ratis, whose random
-        // timeouts keep two members from becoming candidates at the same time.
+        // No leader is known, so an election may be in progress. Block further elections for the
+        // extra time, so that a slow winner can send its first message. After that, leave the next
+        // election to Ratis, whose random timeouts keep two members from becoming candidates at the
+        // same time.
         return silentMs < extraMs() ? blockElections(follower, minMs / 2) : minMs;
       }
       if (silentMs < timeoutMs) {

@@ -99,9 +99,10 @@ final class StateInstaller {
       throws IOException {
     if (machine.getLastAppliedTermIndex().getIndex() + 1 >= firstInLog) {
       // This member lacks no entry that the leader has deleted, so there is nothing to fetch.
-      // Reporting success would make Ratis cut the log back to the reported position. Instead, make
-      // the applied position durable, record it as the snapshot index, and fail. The leader then
-      // repeats its request.
+      // Reporting success would make Ratis cut this member's log back to the reported position.
+      // Instead, make the applied position durable, record it as Ratis's snapshot index, and fail.
+      // When the leader repeats its request, Ratis sees that index and answers that no install is
+      // needed.
       LogPosition position = machine.persist();
       machine.division().getRaftLog().updateSnapshotIndex(position.index());
       throw new IOException("no entry is missing up to " + position);

@@ -11,7 +11,10 @@ final class Submission implements Message {
   private final long term;
   private volatile boolean appended;
 
-  /** See {@link ReplicatedLog#submit(byte[], long)}. */
+  /**
+   * Creates a command that may be appended only in the given term, or in any term if {@code term}
+   * is {@link ReplicatedLog#ANY_TERM}. See {@link ReplicatedLog#submit(byte[], long)}.
+   */
   Submission(byte[] command, long term) {
     this.command = command;
     this.term = term;

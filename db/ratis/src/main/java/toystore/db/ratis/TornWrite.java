@@ -39,9 +39,10 @@ final class TornWrite {
    * Returns whether the length prefix of an incomplete entry is plausible.
    *
    * <p>A damaged length prefix can make an entry seem to extend past all later entries, so that it
-   * looks like an interrupted write. But the entry's protobuf message begins with the term, the
-   * index and the length of its payload, and this inner length must agree with the prefix. The
-   * payload is not searched for later entries, because text from a buyer can look like entries.
+   * looks like an interrupted write. To detect this, the method compares the prefix with a second
+   * length: the entry's protobuf message begins with the term, the index and the length of its
+   * payload. Searching the following bytes for intact entries would not be a reliable test, because
+   * a command can contain text from a buyer that looks like an entry.
    */
   private static boolean hasRightLength(ByteBuffer bytes, EntryFrame entry, int written) {
     if (entry.message() < 0) {

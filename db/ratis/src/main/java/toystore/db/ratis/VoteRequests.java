@@ -21,16 +21,19 @@ import org.apache.ratis.server.RaftServer;
  * need any more. Ratis sees an abandoned request as a failed request, and still counts the votes
  * itself.
  *
- * <p>Without this class, Ratis would wait a whole election timeout for a silent member with a
- * higher priority, once in the pre-vote and again in the vote. Also, a member that has stopped
- * being a candidate answers no other candidate until this wait has ended.
+ * <p>Ratis lets a member with a higher election priority veto a candidate. Without this class, even
+ * a candidate with a majority would therefore wait a whole election timeout for such a member if it
+ * is silent, once in the pre-vote and again in the vote. Also, if the candidate became a follower
+ * during that wait, it would not answer the vote requests of other candidates until the wait had
+ * ended.
  */
 final class VoteRequests {
   private static final long POLL_MS = 5;
 
   /**
-   * The minimum election timeout divided by this number is the grace period. A candidate that has a
-   * majority still waits this long, so that a member with a higher priority can reject it.
+   * The divisor that gives the <i>grace period</i> from the minimum election timeout. A candidate
+   * that already has a majority still waits for the grace period, so that a member with a higher
+   * priority can veto it.
    */
   private static final int GRACE_DIVISOR = 10;
 
@@ -55,8 +58,8 @@ final class VoteRequests {
     while (majorityMs <= graceMs && candidate.getInfo().isCandidate()) {
       try {
         RequestVoteReplyProto reply = pending.get(POLL_MS, TimeUnit.MILLISECONDS);
-        // Do not count the vote of a member with an empty log, because Ratis might ignore that
-        // vote.
+        // Do not count the vote of a member with an empty log, because Ratis ignores such a vote if
+        // the candidate has committed entries.
         if (reply.getServerReply().getSuccess() && reply.getLastEntry().getTerm() > 0) {
           granted.add(voter);
         }

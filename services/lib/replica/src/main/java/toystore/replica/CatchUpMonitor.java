@@ -21,7 +21,8 @@ final class CatchUpMonitor implements AutoCloseable {
   private final ReplicatedLog log;
 
   /**
-   * Completes as soon as any read barrier succeeds, even a barrier that took longer than {@link
+   * Completes as soon as any call of {@link ReplicatedLog#barrier} succeeds, which shows that this
+   * member has caught up. This includes an earlier call that took longer than {@link
    * #BARRIER_TIMEOUT}.
    */
   private final CompletableFuture<Boolean> passed = new CompletableFuture<>();

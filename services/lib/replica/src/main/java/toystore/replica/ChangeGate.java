@@ -9,11 +9,13 @@ import toystore.db.log.ReplicatedLog;
 
 /**
  * A wrapper of the replicated log that refuses changes while the gate is closed. The gate is closed
- * while a replica of the store has lost its files. Only fences still pass, so that a backup can be
- * made. A fence is a command that marks a log index for a backup and changes no data.
+ * while a running replica of the store has lost its files, for example because they were deleted
+ * ({@link FileLossMonitor}). Only fences still pass, so that a backup can be made. A fence is a
+ * command that marks a log index for a backup and changes no data.
  *
- * <p>A closed gate also prevents planned transfers of leadership. A transfer begins a new term, and
- * a member without files would halt because it cannot store that term.
+ * <p>A closed gate also prevents planned transfers of leadership. A transfer begins a new Raft
+ * term, which each member must write to its disk. A member without files would fail to write the
+ * term, and would halt.
  */
 record ChangeGate(ReplicatedLog log, BooleanSupplier closed, Predicate<byte[]> isFence)
     implements ForwardingLog, LeadershipListener {

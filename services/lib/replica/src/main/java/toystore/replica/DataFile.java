@@ -32,10 +32,11 @@ import toystore.node.SharedProcess;
  * beside the H2 file. The next start then treats the H2 file as damaged.
  *
  * <p>Damage can also make H2 allocate so much memory that the process ends while it opens the file.
- * The <i>opening record</i> ({@link OpeningRecord}) lets the next start recognize this case from a
- * heap dump.
+ * To detect this, the node keeps an <i>opening record</i> ({@link OpeningRecord}) while it opens
+ * the file: it writes a marker file, and makes the JVM dump the heap if it runs out of memory. From
+ * the marker and the dump, the next start can tell whether damage caused the crash.
  *
- * @param <S> the type of the state to which the log applies its entries
+ * @param <S> the type of the state to which the Raft log applies its entries
  */
 final class DataFile<S extends ReplicatedState> {
   private static final System.Logger LOG = System.getLogger(DataFile.class.getName());
@@ -141,9 +142,10 @@ final class DataFile<S extends ReplicatedState> {
                 + ": the last process that opened this file ended because a damaged length in the"
                 + " file needed more memory than the heap had");
       }
-      // Write no opening record if several nodes share this JVM, because the file of another node
-      // could then cause the heap dump. After such a crash, the supervisor starts each node in its
-      // own process, and the node with the damaged file then detects the damage itself.
+      // Write no opening record if several nodes share this JVM. The damaged file of another node
+      // could then cause the heap dump, and this file would wrongly be regarded as damaged. After
+      // such a crash, the supervisor starts each node in its own process, and the node with the
+      // damaged file then detects the damage itself.
       if (!SharedProcess.isActive()) {
         openingRecord.begin();
       }
@@ -167,7 +169,8 @@ final class DataFile<S extends ReplicatedState> {
 
   /**
    * Reports a fatal failure, which ends the process. If the file is being opened, first deletes the
-   * opening record, which is needed only to explain a crash with an unknown cause.
+   * opening record. The next start does not need that record, because the cause of this failure is
+   * known.
    */
   private void fail(Throwable failure) {
     if (opening) {

@@ -94,8 +94,8 @@ final class FileCompaction implements AutoCloseable {
   private boolean rewrite(int bytes) {
     boolean rewritten = compact.apply(bytes).join();
     long now = commits.getAsLong();
-    // The compaction stays finished only if nobody else has committed since the last step. This
-    // step itself adds one commit.
+    // Resume the compaction if this step has rewritten something, or if another transaction was
+    // committed since the last step. The step itself counts as one commit.
     finished &= !rewritten && now == commitsAfterStep + 1;
     commitsAfterStep = now;
     return rewritten;

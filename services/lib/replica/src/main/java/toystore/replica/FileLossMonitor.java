@@ -21,7 +21,8 @@ import toystore.settings.Topology;
 /**
  * Detects that the files of this running replica were deleted, moved or replaced, and then makes
  * the replica refuse changes. A process can write to a deleted file without an error, so a thread
- * checks the paths twice a second. A purchase only reads the result of the last check.
+ * checks the paths twice a second. Requests such as purchases do not check the paths themselves,
+ * but use the result of the last check.
  *
  * <p>After a loss, this replica asks the other members whether they have their files:
  *
@@ -29,13 +30,15 @@ import toystore.settings.Topology;
  *   <li>If a majority of the group has its files, each committed entry is on at least one of these
  *       members. This replica then halts.
  *   <li>Otherwise the files that this process still has open may be the last copy of the data. The
- *       replica then keeps running, so that an operator can make a backup. Its acknowledgements
- *       would still count towards a majority, so it tells all order replicas and catalog replicas
- *       to refuse changes too. They all accept changes again if the files come back.
+ *       replica then keeps running, so that an operator can make a backup. A leader would still
+ *       count this replica towards a majority, although its writes go to lost files. The replica
+ *       therefore tells all order replicas and catalog replicas to refuse changes too. They all
+ *       accept changes again if the files come back.
  * </ul>
  *
- * <p>When a node that was kept running for a backup is stopped, it does not close its files,
- * because a copy may have been put at their paths in the meantime.
+ * <p>When a node that was kept running for a backup is stopped, it does not close its files.
+ * Somebody may have put copies at their paths in the meantime, and closing would damage these
+ * copies.
  */
 final class FileLossMonitor implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(FileLossMonitor.class.getName());
@@ -157,8 +160,9 @@ final class FileLossMonitor implements AutoCloseable {
       }
       return true;
     }
-    // The first request does not report the loss, so its receivers keep accepting changes. If only
-    // this replica has lost its files, the other replicas are therefore never delayed.
+    // After a new loss, first ask the other replicas about their files without reporting the loss,
+    // because a report makes them refuse changes. If a majority has its files, this replica halts,
+    // and the other replicas never stop accepting changes.
     if ((isNew && majorityHasFiles(new Notice(null))) || majorityHasFiles(new Notice(loss))) {
       leave.accept(loss);
       return false;

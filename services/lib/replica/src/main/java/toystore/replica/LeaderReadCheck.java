@@ -40,8 +40,9 @@ public final class LeaderReadCheck {
   }
 
   /**
-   * Runs the check of {@link #await} for a service that may show its data whenever its member
-   * leads.
+   * Confirms like {@link #await} that a read after this call is linearizable, but does not wait for
+   * an {@code open} condition. This is for a service that may show its data to clients as soon as
+   * its member leads.
    */
   public static void confirm(ReplicatedLog log, Duration timeout)
       throws InterruptedException, NotLeaderException {
@@ -51,12 +52,13 @@ public final class LeaderReadCheck {
   }
 
   /**
-   * Confirms that a read after this call is linearizable. The read is linearizable if this member
-   * led in one term from the beginning of this call until the group confirmed its leadership. In
-   * this case, no other member has published data (made it visible to clients) during the call.
+   * Confirms that a read after this call is linearizable. That is so if this member was the leader,
+   * in one term, from the beginning of this call until the group confirmed its leadership. No other
+   * member can then have shown newer data to clients.
    *
-   * <p>A deposed leader must not answer reads, even if it has applied all committed entries. The
-   * new leader may have published changes that the deposed leader has not published yet.
+   * <p>A deposed leader must not answer reads, even if it has applied all committed entries. A
+   * service can make a change visible to clients later than it applies the change. The new leader
+   * may therefore already show changes that the deposed leader does not show yet.
    *
    * @throws NotLeaderException if this member was not the leader, in the same term, during the
    *     whole call

@@ -6,24 +6,24 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
- * Estimates the current time of a replicated log.
+ * Estimates the current <i>log time</i>. Each entry of a Raft log contains a timestamp, and the log
+ * time is the latest of these timestamps. It never goes back.
  *
- * <p>Each entry of a log contains a time, and these times never go back. The store uses the time of
- * a log only to measure how long ago an entry was applied, so this time can differ from all wall
- * clocks. Between two entries, this class advances the time with the monotonic clock of the
- * process. A wall clock that is wrong or changes therefore has no effect. Only the first entry of a
- * new log takes its time from a wall clock. While all members are stopped, the time of the log
- * stands still.
+ * <p>The store uses the log time only to measure how long ago an entry was applied, so it can
+ * differ from all wall clocks. Between two entries, this class advances its estimate with the
+ * monotonic clock of the process. A wall clock that is wrong or changes therefore has no effect.
+ * Only the first entry of a new log takes its timestamp from a wall clock. While all members are
+ * stopped, the log time stands still.
  *
- * <p>One entry advances the time by at most an hour. After several hours without entries, the time
- * of the log therefore lags behind. Before the order leader logs a new reservation, it must commit
- * entries until the time has caught up. Otherwise the time would catch up after the reservation,
- * and the reservation would expire early.
+ * <p>One entry advances the log time by at most an hour. After several hours without entries, the
+ * log time therefore lags behind. Before the leader of the order replicas logs a new reservation,
+ * it must commit entries until the log time has caught up. Otherwise the log time would jump
+ * forward after the reservation, and the reservation would expire early.
  */
 public final class LogClock {
   /**
-   * The longest time by which one entry may advance the time of its log. Only a defect could cause
-   * a larger step. Such a step would make the store delete data whose retention has not ended.
+   * The largest amount by which one entry may advance the log time. The limit guards against
+   * defects: a wrong jump forward would make the store delete data whose retention has not ended.
    */
   static final Duration MAX_STEP = Duration.ofHours(1);
 
@@ -32,7 +32,10 @@ public final class LogClock {
   private final LongSupplier nanoTime;
   private final LongSupplier wallClockMs;
 
-  /** The largest difference seen between the time of the log and the monotonic clock. */
+  /**
+   * The offset that is added to the monotonic clock to estimate the log time. {@link #observe} only
+   * raises it, and {@link #adopt} can also lower it.
+   */
   private final AtomicLong offsetMs = new AtomicLong(UNKNOWN);
 
   private final AtomicLong lastMs = new AtomicLong();
@@ -59,12 +62,12 @@ public final class LogClock {
   }
 
   /**
-   * Sets this clock to the time that another leader has logged, even if this clock was ahead.
+   * Sets this clock to the log time of an entry from another leader, even if this clock was ahead.
    *
-   * <p>The clock of a leader that has restarted does not include the time between the last entry
-   * and the restart. A member that kept running is therefore ahead of that leader. If this member
-   * later became the leader with its own clock, the time of the log would jump forward, and
-   * reservations would expire early.
+   * <p>A leader that has restarted continues the log time from its last entry, and so omits the
+   * time until its restart. The clock of a member that kept running includes that time, and is
+   * therefore ahead. If this member did not adopt the leader's time and later became the leader,
+   * the log time would jump forward, and reservations would expire early.
    */
   public void adopt(long logTimeMs) {
     if (logTimeMs > 0) {
@@ -75,21 +78,23 @@ public final class LogClock {
 
   /**
    * Returns whether more than half of {@link #MAX_STEP} has passed since the last entry. {@link
-   * #estimateMs} may then be capped at that limit, and so lag behind the time that has really
-   * passed.
+   * #estimateMs} advances by at most {@link #MAX_STEP} after an entry, so the estimate may then lag
+   * behind the time that has really passed.
    */
   public boolean isFarBehind() {
     return isKnown() && estimateMs() - lastMs.get() > MAX_STEP.toMillis() / 2;
   }
 
-  /** Whether the time of the log is known. Otherwise the estimate is the wall clock. */
+  /**
+   * Returns whether this clock has observed a log time. Until then, the estimate is the wall clock.
+   */
   public boolean isKnown() {
     return offsetMs.get() != UNKNOWN;
   }
 
   /**
-   * The estimated current time of the log, in milliseconds since 1970. The result is never before
-   * the last observed time, and at most an hour after it.
+   * Returns the estimated current log time, in milliseconds since 1970. The result is never before
+   * the last observed log time, and at most an hour after it.
    */
   public long estimateMs() {
     long offset = offsetMs.get();

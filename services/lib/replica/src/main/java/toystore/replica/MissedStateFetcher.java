@@ -43,7 +43,10 @@ public final class MissedStateFetcher<K, P extends MissedStateFetcher.Page<K>> {
     P fetch(String member, K after) throws IOException;
   }
 
-  /** Checks that a page continues the state of this replica, and makes the page durable. */
+  /**
+   * Checks that the rows of a page follow on from the rows that this replica already has, and
+   * stores the page durably.
+   */
   @FunctionalInterface
   public interface Installer<P> {
     /** Installs a page. Returns the log position that this replica has after the installation. */

@@ -18,8 +18,8 @@ import toystore.settings.Role;
 
 /**
  * Checks periodically whether this member reaches the services that it needs as the leader, and
- * reports the result to the log. If the network separates a leader from these services but not from
- * the other members, the log can then choose another leader.
+ * reports the result to the Raft engine. If the network separates a leader from these services but
+ * not from the other members, the engine can then transfer leadership to another member.
  */
 public final class ReachabilityMonitor implements AutoCloseable, LeadershipListener {
   private static final System.Logger LOG = System.getLogger(ReachabilityMonitor.class.getName());
@@ -27,9 +27,10 @@ public final class ReachabilityMonitor implements AutoCloseable, LeadershipListe
   private static final Duration TIMEOUT = Duration.ofMillis(250);
 
   /**
-   * The number of consecutive checks that must fail before a leader reports a failure. It is also
-   * the number of intervals between two checks of a follower that reaches all services. If a
-   * failure affects all members, the followers therefore report it before the leader does.
+   * The number of consecutive checks that must fail before a leader reports that it cannot reach a
+   * service. A leader checks once per interval. A follower without failures checks only once in
+   * this many intervals, but reports its first failure at once. If a failure affects all members,
+   * the followers therefore report it before the leader does.
    */
   static final int CHECKS_BEFORE_REPORT = 3;
 

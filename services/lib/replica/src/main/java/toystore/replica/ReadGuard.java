@@ -33,8 +33,8 @@ import toystore.node.rpc.CallServer;
  *
  * <p>Products fall under the last rule. The leader must have led in the same term from the start of
  * the request until the group has confirmed its leadership. Having applied all committed entries is
- * not enough, because a deposed leader may have applied changes that it has not yet made visible to
- * clients.
+ * not enough, because the catalog can make a change visible to clients later than it applies the
+ * change. A deposed leader could therefore still hide a change that the new leader already shows.
  */
 public final class ReadGuard implements CallServer.Leadership {
   private final String node;

@@ -175,10 +175,11 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
   }
 
   /**
-   * Returns whether this member is known to belong to the current history of the store. Only a
-   * leader is evidence of this, because a leader needs a majority with the same history. So this
-   * member must have a leader now, or must have caught up with a leader earlier and have found no
-   * member with a different history since.
+   * Returns whether this member is known to belong to the current history of the store, that is,
+   * has not missed a restore. Having a leader shows this, because a leader is elected by a majority
+   * with the same history. So the result is true if this member has a leader now. It is also true
+   * if the member caught up with a leader earlier, and has found no member with a different history
+   * since.
    */
   private boolean isOfStore() {
     return (catchUp.caughtUp() && !otherHistory.hasSeenOtherHistory())
@@ -215,9 +216,9 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
     Rescues rescues = new Rescues(node.config(), ReplicaOpening.dataDirectory(node));
     if (rescues.healsBothGroups()) {
       try {
-        // Write a recovery plan, which keeps all nodes from starting. If the store simply
-        // restarted, the order log would soon grow past its old end again, and a later start could
-        // not detect the loss.
+        // Write the plan file of a recovery, because no node starts while that file exists. If the
+        // store simply restarted, new entries would soon fill the indexes that the order replica's
+        // Raft log has lost, and a later start could not detect the loss.
         new RecoveryFiles(ReplicaOpening.dataDirectory(node)).writePlan(NodeChanges.NONE);
         node.ending()
             .halt(

@@ -110,8 +110,9 @@ record ReplicaJoin<S extends ReplicatedState>(
       MemberRejoin.RejoinPoint point =
           MemberRejoin.findRejoinPoint(storage.group(), peers, timeouts.rejoin());
       MemberGroup store = groupOfOthers(point.leader());
-      // Deal with the H2 file first. Deciding whether it can be trusted needs the old Raft log and
-      // the old founding.json, and the next steps replace both.
+      // Open or quarantine the H2 file first. The decision whether it can be trusted needs the old
+      // Raft log, and the old founding.json, which identifies the history of the data. The next
+      // steps replace both.
       DataFile.Opened<S> opened = openForRejoin(store, point);
       try {
         if (Files.exists(storage.raft())) {

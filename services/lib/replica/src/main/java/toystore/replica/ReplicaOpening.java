@@ -142,8 +142,9 @@ final class ReplicaOpening<S extends ReplicatedState> {
 
   /**
    * Returns the advice for the operator that is added to the message of a refused start. During a
-   * recovery, the advice contains no specific restore command. There toyctl chooses the command,
-   * because it knows the state of both the order replicas and the catalog.
+   * recovery, the advice says only to restore a backup, without a command line. toyctl, which runs
+   * the recovery, chooses the command instead, because only toyctl sees the state of both the order
+   * replicas and the catalog.
    */
   private ReplicaRemains.Remedies remedies(boolean inRecovery) {
     return new ReplicaRemains.Remedies(

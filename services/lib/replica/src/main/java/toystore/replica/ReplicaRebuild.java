@@ -118,9 +118,9 @@ public final class ReplicaRebuild<S extends ReplicatedState> {
         var _ = empty.state().persist().join();
       }
 
-      // Write the recovery plan and the warnings before the new file replaces the old file. The
-      // plan keeps all nodes from starting until the stock has been recounted and the operator has
-      // been shown the warnings.
+      // Write the plan file of the recovery, and the warnings, before the new H2 file replaces the
+      // old file. No node starts while the plan file exists. It stays until toyctl has recounted
+      // the stock and has shown the warnings to the operator.
       files.writePlan(NodeChanges.NONE);
       files.warn(outcome.warnings());
       if (!outcome.logContinues() && Files.exists(raft)) {

@@ -109,8 +109,9 @@ public final class ReplicaRecovery<S extends ReplicatedState> {
         });
     if (found instanceof DataFileState.Damaged damaged) {
       // Mark the H2 file as damaged, so that it will be rebuilt from the Raft log. Do this only
-      // after the check has passed. If the recovery were refused, the mark would keep a node from
-      // starting that could otherwise still run.
+      // after requireHealable has confirmed that a rebuild is possible. Otherwise the recovery
+      // would be refused, and the mark would also block the normal start of a node that might still
+      // be able to run.
       data.recordDamage(damaged.reason());
     }
   }

@@ -43,9 +43,9 @@ final class ReplicaRestore {
   }
 
   /**
-   * Creates the files of a new member from a backup. The state of the member reads the backup in
-   * {@link ReplicatedState#install}. The member stays stopped. It agrees with the other members on
-   * the id of their group at its first start.
+   * Creates the files of a new member from a backup. The rows are read from the backup by {@link
+   * ReplicatedState#install}. The member stays stopped. It agrees with the other members on the id
+   * of their group at its first start.
    *
    * @param twin another member in the same data directory that has just restored this backup, or
    *     null. If it is given, this member copies that member's H2 file instead of reading the

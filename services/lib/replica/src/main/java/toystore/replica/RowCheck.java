@@ -14,7 +14,8 @@ import toystore.runtime.cluster.NodeCalls;
 
 /**
  * Checks the rows of a replica against their {@link RowChecksums}: slowly and repeatedly in the
- * background, and quickly for {@code toyctl verify}.
+ * background, and quickly for {@code toyctl verify}. Each checksum covers a <i>block</i> of
+ * consecutive rows of one table.
  */
 public final class RowCheck implements AutoCloseable {
   private static final Duration STEP = Duration.ofSeconds(1);
@@ -33,7 +34,10 @@ public final class RowCheck implements AutoCloseable {
   /** The block of rows at which the next step continues, or null before the first step. */
   private @Nullable TableBlock next;
 
-  /** The block that was the last block of the current table when the check reached that table. */
+  /**
+   * The block up to which this pass checks the current table in steps. It was the table's newest
+   * block when the pass reached the table.
+   */
   private TableBlock last = TableBlock.FIRST;
 
   private int stepsToSkip;
@@ -85,8 +89,9 @@ public final class RowCheck implements AutoCloseable {
     if (!from.table().equals(last.table())) {
       last = checksums.newest(from.table(), 1);
     }
-    // The final step in a table checks from its newest block onwards without a limit. That also
-    // detects stray rows after the last block that has a checksum.
+    // Once the pass is beyond the block "last", take one final step in this table: check from the
+    // table's newest block to its very end. That also detects stray rows after the last block that
+    // has a checksum.
     return from.block() <= last.block()
         ? checksums.check(from, blocksPerStep)
         : checksums.check(checksums.newest(from.table(), 1), Integer.MAX_VALUE);

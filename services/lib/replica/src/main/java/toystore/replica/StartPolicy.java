@@ -11,14 +11,16 @@ import toystore.db.log.LogGroup;
  *
  * <p>A member must not take part in its group if it may have forgotten a vote, or entries that it
  * acknowledged. The H2 file of a member can be rebuilt from the member's own Raft log if that log
- * begins at entry 0. If the log begins later, the H2 file can be rebuilt only from another member.
+ * begins at entry 0. If the log begins later, the H2 file can be rebuilt only by fetching the
+ * <i>state</i> of another member, that is, the rows which result from the entries that the other
+ * member has applied.
  *
- * <p>Any other member can provide the state, as long as its state leaves no gap before the first
+ * <p>Any other member can provide its state, as long as that state leaves no gap before the first
  * entry of this member's log. A state contains only committed entries, so it never conflicts with
  * the committed entries of the log (State Machine Safety, Raft §5.4.3). If the fetched state goes
- * beyond the end of the log, the member begins an empty log after that state. This loses nothing:
- * if an entry of the old log is not in the state, another entry was committed at its index, so it
- * can never be committed.
+ * beyond the end of the log, the member discards the log and begins an empty log after that state.
+ * This loses nothing. Each discarded entry is either contained in the state, or can never be
+ * committed, because a different entry was committed at its index.
  *
  * <p>If only old entries of a log are damaged, the log is treated as if it began after them.
  */
@@ -70,8 +72,10 @@ final class StartPolicy {
   private StartDecision decideWithLog(CheckedLogFiles.Intact log, DataFileState dataState) {
     boolean dataLost =
         dataState instanceof DataFileState.Absent || dataState instanceof DataFileState.Damaged;
-    // The start is refused before the H2 file is created or replaced. Otherwise a refused start
-    // would leave an empty file, which the next start would accept.
+    // If the H2 file is lost and the Raft log is empty although the member has reached a term, no
+    // file shows which entries the member had. Refuse such a start before the H2 file is created or
+    // replaced. Otherwise the refused start would leave an empty H2 file, which the next start
+    // would accept.
     if (dataLost && log.isEmpty() && log.currentTerm() > 0) {
       return mayHaveForgotten(
           "its data are gone and its log holds no entry", "no file shows which entries it had");

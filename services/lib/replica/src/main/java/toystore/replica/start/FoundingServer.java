@@ -76,8 +76,9 @@ public final class FoundingServer implements GroupFounding.Peers {
    * Returns whether this restored member must wait until the store's only catalog replica, which is
    * on another host, has been restored to the same restore point.
    *
-   * <p>If the restore was not run on that host, the catalog has no other members that could
-   * overrule it, and the store would sell from the catalog's old stock. Waiting costs nothing,
+   * <p>The operator may not have run the restore on that host. In a group of several replicas, the
+   * restored majority would exclude a replica that was not restored. A single catalog replica would
+   * simply keep running, and the store would sell from its old stock. Waiting costs nothing,
    * because the store cannot sell without the catalog anyway.
    */
   private boolean awaitsCatalog(Founding own) {

@@ -16,9 +16,9 @@ import toystore.runtime.cluster.MemberGroup;
 import toystore.settings.Founding;
 
 /**
- * Lets new or restored members found a group, which means that they agree on a random id for it.
- * Both Raft engines ignore members with another group id, and therefore ignore the members of every
- * earlier history.
+ * Lets new or restored members agree on a random id for their group. This agreement is called
+ * <i>founding</i> the group. Both Raft engines ignore members with another group id, and therefore
+ * ignore the members of every earlier history.
  *
  * <p>Each member proposes a random id of its own, in a {@link Founding} record. It then considers
  * itself and all answering members that are in the same situation: either new, or restored to the
@@ -26,14 +26,17 @@ import toystore.settings.Founding;
  * member id. A member whose proposal has the support of a majority founds the group. Its record
  * then lists the <i>founders</i>: the ids that it and its supporters had proposed.
  *
- * <p>A member that finds its proposal in that list may start at once. It cannot have voted yet,
- * because a member takes part in no group while its proposal is open. Any other member may have
- * lost a vote together with its files, and must rejoin like a member that has lost its Raft log.
+ * <p>A member that finds its proposed id in that list may start at once. It cannot have voted in a
+ * Raft election yet, because a member does not run Raft until its proposal has been decided. A
+ * member that is not in the list may have voted earlier and then lost its files. It must rejoin
+ * like a member that has lost its Raft log.
  *
- * <p>If one member does not answer for a while, the others found the group without it. They never
- * do so without two members: a member can rejoin only if all other members run, so each of the two
- * would wait for the other. Members without files never found a group while another member has
- * files, because they may have lost their own files. Restored members do found a group in that
+ * <p>If one member does not answer for a while, the group is founded without it. The group is never
+ * founded while two members are missing: a member can rejoin only if all other members run, so each
+ * of the two would wait for the other.
+ *
+ * <p>Members without files do not start a new group while another member has files, because they
+ * may be old members that have lost their files. Restored members do start a new group in that
  * case, because an operator has asked for a new history.
  */
 public final class GroupFounding {
@@ -50,8 +53,8 @@ public final class GroupFounding {
   /** The other members of the group. */
   public interface Peers extends AutoCloseable {
     /**
-     * Publishes this member's record and the group id that it supports, and polls the other members
-     * for theirs. Does not wait for their answers.
+     * Publishes this member's {@link Founding} record and the group id that it supports. Asks the
+     * other members for their records and supported ids, but does not wait for the answers.
      *
      * @return the latest answer of each member that answers
      */
@@ -168,12 +171,12 @@ public final class GroupFounding {
 
   /**
    * Returns whether the group has been founded without this member, so that this member must
-   * rejoin. For a new member, one other member that already belongs to a group is enough.
+   * rejoin. A new member rejoins as soon as any other member belongs to a group.
    *
    * <p>A restored member rejoins only when all other members belong to a group that began at the
-   * same restore point. Until then, a new majority may still form: the group that this member sees
-   * may come from an earlier restore of the same restore point, and a silent member may be about to
-   * be restored too.
+   * same restore point. It is not enough that some members do. Their group may be left over from an
+   * earlier restore to the same restore point, and the operator may still be restoring a member
+   * that is silent. That member and this member could then found a new group.
    */
   private boolean mustRejoin(Founding own, List<Founding> records) {
     long begun = records.stream().filter(other -> other.agreed() && own.isPrefixOf(other)).count();
