@@ -32,7 +32,8 @@ import toystore.toyctl.cluster.process.Distribution;
  */
 public record CommandRunner(Supplier<List<AddOn>> parts) {
   /**
-   * The commands whose output describes all other commands. They need all commands to be set up.
+   * The commands whose output describes all other commands. Before one of them runs, every command
+   * must be registered with Picocli.
    */
   private static final Set<String> DESCRIBING = Set.of("help", "completion", "manual");
 
@@ -89,9 +90,10 @@ public record CommandRunner(Supplier<List<AddOn>> parts) {
   }
 
   /**
-   * Runs one command. Setting up all commands would take longer than running some of them.
-   * Therefore this method sets up only those commands whose names occur among the arguments. If the
-   * arguments cannot be parsed in this way, the method sets up all commands.
+   * Runs one command, and returns its exit code. Registering all commands with Picocli takes longer
+   * than running some of the commands. Therefore this method registers only those commands whose
+   * names occur among the arguments. If the arguments then cannot be parsed, it registers all
+   * commands and parses again.
    */
   int run(Invocation invocation) {
     String[] args = invocation.arguments().toArray(String[]::new);

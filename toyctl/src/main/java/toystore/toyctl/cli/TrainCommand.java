@@ -58,7 +58,10 @@ final class TrainCommand extends ToyctlCommand {
 
   /** The main class of the process that writes the AOT cache for {@code toyctl}. */
   static final class TypicalCommands {
-    /** Commands that together load the classes of the most frequent commands. */
+    /**
+     * The commands that run after {@code toyctl up}. Together they load the classes that the most
+     * frequent uses of toyctl need, so that these classes get into the cache.
+     */
     private static final List<String> COMMANDS =
         List.of("status", "status -o json", "buy Tux 1", "order get 0", "product list", "verify");
 

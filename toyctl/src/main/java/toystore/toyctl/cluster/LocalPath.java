@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 public final class LocalPath {
   /**
    * Matches a path on another host: {@code host:path}, or a Windows network path that begins with
-   * two backslashes. As in scp, a colon before the first slash marks the end of a host name. The
-   * colon in a time of day, such as 12:30, is an exception.
+   * two backslashes. As in scp, a colon before the first slash marks the end of a host name.
+   * However, a name that contains a time of day, such as {@code backup-12:30}, counts as local.
    */
   private static final Pattern REMOTE =
       Pattern.compile("(?s)(?![^/:@]*\\d\\d:\\d\\d)[^/]*:.*|\\\\\\\\.*");

@@ -36,8 +36,9 @@ public final class Lookups {
   }
 
   /**
-   * Reads an order without waiting for an order leader. Unlike with {@link #fullOrder}, the number
-   * of cancelled units is therefore null while there is no leader.
+   * Reads an order without waiting for the order replicas to elect a leader. While they have no
+   * leader, the order's number of cancelled units is null. {@link #fullOrder} waits for a leader
+   * instead.
    */
   public static Order orderAtOnce(StoreCalls store, long number, Duration limit)
       throws InterruptedException {

@@ -23,8 +23,8 @@ public final class RowProgress {
   }
 
   /**
-   * Returns a progress text with the total size of the H2 files below this directory. It serves
-   * commands whose rows cannot be counted here, because replicas write them in other processes.
+   * Returns a progress text with the total size of the H2 files below this directory. It is for
+   * commands that let replicas write rows in other processes, so that toyctl cannot count the rows.
    */
   public static String written(Path directory) {
     return (bytes(directory.toFile(), 3) >> 20) + " MiB of data so far";

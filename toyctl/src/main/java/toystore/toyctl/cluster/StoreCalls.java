@@ -42,7 +42,8 @@ public final class StoreCalls {
 
   /**
    * Returns a copy whose {@link #call} and {@link #sales} retry failed reads until the time limit,
-   * as they do for writes. A failover then does not abort a task that sends thousands of requests.
+   * as they always retry failed writes. With this copy, a failover does not abort a task that sends
+   * thousands of requests.
    */
   public StoreCalls repeatingReads() {
     return new StoreCalls(transport, errors, true);
@@ -165,7 +166,8 @@ public final class StoreCalls {
   }
 
   /**
-   * Runs a read. If the store refuses it, the topic determines which command the error suggests.
+   * Runs a function that only reads from the store. If the store refuses a request, {@code topic}
+   * determines which toyctl command the error message suggests.
    */
   public <T> T read(Topic topic, String what, Duration limit, StoreCall<T> read)
       throws InterruptedException {
@@ -177,8 +179,8 @@ public final class StoreCalls {
   }
 
   /**
-   * Sends a GET request to an API path, and handles failures like {@link #read}. Use it for a form
-   * of a resource that the Java client has no method for.
+   * Sends a GET request to an API path, and handles failures like {@link #read}. Use it for a
+   * request that no method of the Java client sends, for example one with special query parameters.
    */
   public <T> T get(
       Topic topic, String what, String path, Transport.Decode<T> content, Duration limit)

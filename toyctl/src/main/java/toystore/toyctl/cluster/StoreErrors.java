@@ -21,8 +21,9 @@ public record StoreErrors(List<String> frontEnds, Supplier<@Nullable String> obs
   private static final int NOT_FOUND = 404;
 
   /**
-   * The subject of a request. Each topic has three commands to suggest: for a missing item, for a
-   * conflict, and for an invalid argument.
+   * The subject of a request. Each topic has three toyctl commands, one of which the error message
+   * suggests. The first is suggested if an item is missing, the second after a conflict, and the
+   * third after an invalid argument.
    */
   public enum Topic {
     PRODUCT("toyctl product list", "toyctl product list", "toyctl product --help"),
@@ -84,8 +85,8 @@ public record StoreErrors(List<String> frontEnds, Supplier<@Nullable String> obs
 
   /**
    * Returns the text to append to the words "no answer" in a message: the cause of the failure, and
-   * the reason why nobody can buy. A plain timeout is left out as the cause, because it would only
-   * repeat those words.
+   * the reason why nobody can buy, if one is known. If the cause is only a timeout, it is left out,
+   * because "no answer" already says so.
    */
   String details(StoreResult.Failed<?> failed) {
     boolean onlyTimedOut =

@@ -29,8 +29,8 @@ public final class TicketText {
   }
 
   /**
-   * Lists the door, the time and the admitting client of each admission of a ticket. Returns null
-   * if the ticket has not been admitted anywhere.
+   * Describes each admission of a ticket: the door, the time, and who let the holder in. Returns
+   * null if the ticket has not been admitted anywhere.
    */
   public static @Nullable String admissions(Ticket ticket, ZoneId zone) {
     return ticket.admissions().isEmpty()

@@ -175,9 +175,10 @@ public final class CommandOutput {
   }
 
   /**
-   * Prints data like {@link #data}, and adds the options that select the user's store to each
-   * toyctl command that the text suggests. The text must not contain data that came from the
-   * store's clients, because this method could alter such data too.
+   * Prints data like {@link #data}. If the text suggests toyctl commands, this method adds the
+   * options that select the user's store, such as {@code --data}, to each of them. The text must
+   * not contain strings from the store's clients, because a string that looks like a toyctl command
+   * would be changed too.
    */
   public void diagnosis(Object data, Supplier<String> text) {
     data(data, () -> completeCommands(text.get()));
@@ -233,8 +234,9 @@ public final class CommandOutput {
   }
 
   /**
-   * Prints the output of a command that had no element to pass to {@link #elements}: the header in
-   * CSV, or an empty list in YAML. Prints nothing in JSON, where each element is a line of its own.
+   * Prints an empty stream of elements, for a command that had nothing to pass to {@link
+   * #elements}. The output is the header in CSV, and an empty list in YAML. In JSON, nothing is
+   * printed, because that format has one line for each element.
    *
    * @param csvForPeople whether the command prints CSV in the formats table and wide too. If so,
    *     the header is also printed in these formats

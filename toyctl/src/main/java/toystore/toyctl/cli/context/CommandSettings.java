@@ -29,9 +29,9 @@ import toystore.toyctl.cluster.process.ForeignNodes;
 /**
  * Reads and checks the settings of the store that the global options select.
  *
- * <p>Besides the file of {@code --config}, the data directory is a source of settings. The
- * <em>recorded</em> settings are in its file {@code cluster.json}. The <em>remembered</em> file is
- * the settings file with which its nodes were last started.
+ * <p>The settings come from the file given with {@code --config}, and from the data directory. The
+ * <em>recorded</em> settings are those in the directory's file {@code cluster.json}. The
+ * <em>remembered</em> file is the settings file with which the directory's nodes were last started.
  */
 public final class CommandSettings {
   /**
@@ -114,9 +114,10 @@ public final class CommandSettings {
   }
 
   /**
-   * Returns the settings of a new store with the time zone of this host. The zone is left unset for
-   * a store on several hosts: there, an empty data directory may belong to an existing store, and
-   * the hosts may be in different zones.
+   * Returns the settings of a new store, with their time zone set to the zone of this host. The
+   * zone is left unset if the store runs on several hosts. In that case, the store may already
+   * exist on the other hosts although this data directory is empty, and the hosts may be in
+   * different zones.
    */
   private StoreConfig withHostZone(StoreConfig config, boolean starts) {
     Optional<String> zone = HostZone.name();
@@ -149,8 +150,9 @@ public final class CommandSettings {
 
   /**
    * Fails if the store has run with certificates before, and they are missing from the configured
-   * directory. Missing certificates have more often been moved than lost. Creating new certificates
-   * would lock out every client that trusts the old ones.
+   * directory. The method does not create new certificates, because that would lock out every
+   * client that trusts the old ones. Besides, missing certificates have usually been moved rather
+   * than lost.
    */
   public void requireCertificatesPresent(StoreConfig config) {
     Path directory = config.security().certificateDirectory();

@@ -37,7 +37,7 @@ public final class DataText {
     return YAMLMapper.builder(YAMLFactory.builder().stringQuotingChecker(new Quoting()).build())
         .disable(YAMLWriteFeature.WRITE_DOC_START_MARKER)
         // MINIMIZE_QUOTES writes a string with line breaks as a YAML block, which can lose some of
-        // the line breaks. So the feature is off if any string contains one.
+        // the line breaks. So the feature is off if any string contains a line break.
         .configure(YAMLWriteFeature.MINIMIZE_QUOTES, !json(value).contains("\\n"))
         .build()
         .writeValueAsString(tree(value))

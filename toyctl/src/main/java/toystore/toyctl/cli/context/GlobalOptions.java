@@ -59,7 +59,10 @@ public final class GlobalOptions {
       description = "The time limit for a request, including retries (default: 10).")
   Duration timeout = Duration.ofSeconds(10);
 
-  /** Returns the options with which the user selected a store, mapped to their values. */
+  /**
+   * Returns the options that the user gave to select a store ({@code --data}, {@code --port-base}
+   * and {@code --config}), as a map from each option's name to its value.
+   */
   Map<String, String> storeOptions() {
     Map<String, String> given = new LinkedHashMap<>();
     if (!data.equals(DEFAULT_DATA)) {

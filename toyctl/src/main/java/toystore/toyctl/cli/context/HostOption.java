@@ -10,7 +10,10 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.process.NodePorts;
 
-/** The option with which the user says which of the hosts in the settings this computer is. */
+/**
+ * The option {@code --host}. The settings can list several hosts, and this option says which of
+ * them is this computer.
+ */
 public final class HostOption {
   @Option(
       names = "--host",

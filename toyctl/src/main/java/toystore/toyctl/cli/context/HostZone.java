@@ -11,8 +11,8 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
 /**
- * Determines the time zone of this computer, and how to interpret a typed time if the store's
- * settings have no zone.
+ * Determines the time zone of this computer. Also chooses the zone for a time that the user has
+ * typed without an offset.
  */
 public final class HostZone {
   public static final String UTC = "UTC";
@@ -32,10 +32,10 @@ public final class HostZone {
   }
 
   /**
-   * Returns the name of Java's default zone, or empty if it has no IANA name or Java has only
-   * guessed the name. If Java does not recognise the configured zone, it makes up a name from the
-   * current offset. In London in winter, this gives GMT, which is a valid name but has the wrong
-   * offset in summer.
+   * Returns the IANA name of {@code zone}, which is Java's default zone. Returns empty if the zone
+   * has no such name, or if Java has only guessed the name. Java guesses a name from the current
+   * UTC offset if it does not recognise the zone that this computer is set to. In London in winter,
+   * the guess is GMT, which is a valid name but has the wrong offset in summer.
    *
    * @param variable the value of the environment variable TZ, or an empty string
    */

@@ -64,8 +64,9 @@ public final class Interruption implements AutoCloseable {
   /**
    * Sets the exit code with which the process ends after a signal.
    *
-   * @param code the exit code, or null for the default of 128 plus the number of the signal. The
-   *     store's systemd units treat the default code after TERM as a successful stop
+   * @param code the exit code, or null for the default, which is 128 plus the number of the signal.
+   *     After TERM, the default is 143, and the store's systemd units treat that code as a
+   *     successful stop
    */
   public void endWith(@Nullable Integer code) {
     exitCode = code;

@@ -7,8 +7,8 @@ import picocli.CommandLine.TypeConversionException;
 import toystore.settings.Durations;
 
 /**
- * Parses the time limit of an option whose value the help calls SECONDS. A number without a unit
- * means seconds, so 10, 0.5 and 2m are all valid.
+ * Parses the value of an option that is a time limit, shown as SECONDS in the help. The value can
+ * have a unit, as in 2m. A number without a unit, such as 10 or 0.5, means seconds.
  */
 public final class SecondsConverter implements ITypeConverter<Duration> {
   @Override

@@ -29,8 +29,9 @@ public final class StandardStream extends OutputStream {
   }
 
   /**
-   * A writer to a real standard stream of this process. The class exists to distinguish it from the
-   * writers that a command gets when it runs inside another program.
+   * A writer to the standard output or standard error of this process. It has a class of its own so
+   * that {@code instanceof} can distinguish it from other writers. A command gets other writers
+   * when toyctl runs inside another program.
    */
   static final class ProcessWriter extends PrintWriter {
     private ProcessWriter(StandardStream stream) {

@@ -42,8 +42,9 @@ public final class WaitOption {
   public Duration limit() {
     Duration limit = option.getValue();
     // Extend the default limit on an overloaded machine, but never a limit that the user gave.
-    // Patience expresses the overload as extra waiting time. Each second of that time corresponds
-    // to a load of about four times the capacity of the cores.
+    // Patience computes the extra time that timeouts need under the current load: about one second
+    // for every three to four runnable threads per core beyond the normal number. Each whole second
+    // of extra time adds twice the default to the limit.
     return option.originalStringValues().isEmpty()
         ? limit.multipliedBy(1 + 2 * Patience.ofThisMachine().stretch(Duration.ZERO).toSeconds())
         : limit;

@@ -35,8 +35,9 @@ import toystore.toyctl.cluster.process.NodePorts;
     })
 public final class EventsCommand extends ToyctlCommand {
   /**
-   * How long a warning must be absent before its next occurrence is shown as a new event. This time
-   * is longer than the interval at which a node logs a repeated warning.
+   * The minimum gap between two occurrences of a warning for the second to be shown as a new event.
+   * A node repeats the warning about a lasting problem at shorter intervals than this, so that
+   * problem is shown only once.
    */
   private static final Duration PAUSE = Duration.ofMinutes(5);
 
@@ -44,8 +45,9 @@ public final class EventsCommand extends ToyctlCommand {
   private final Set<String> repeating = new TreeSet<>();
 
   /**
-   * The crashes that this command has shown before they were written to the node's log file. If
-   * such a crash appears in the log file later, it is not shown a second time.
+   * The descriptions of the crashes that this command has shown although they were not yet in the
+   * node's log file. If one of these crashes appears in the log file later, it is not shown a
+   * second time.
    */
   private final Set<String> shownCrashes = new HashSet<>();
 

@@ -19,8 +19,9 @@ public interface TrainingLoad {
   }
 
   /**
-   * Puts the store under load and runs the work meanwhile. The load then continues long enough for
-   * the JVMs to collect the method profiles that go into the caches.
+   * Puts the store under load, and runs {@code work} while the load lasts. After {@code work} has
+   * ended, the load continues long enough for the JVMs to collect the method profiles that go into
+   * the caches.
    *
    * @param timeout the time limit for each request
    */

@@ -84,8 +84,8 @@ public final class BuyCommand extends ToyctlCommand {
   /**
    * Buys the product without specifying a customer. If no front end accepts a connection, the
    * method keeps trying only while the process of a front end is running. If the outcome is
-   * unknown, the exception suggests repeating the purchase with the same key, which reveals the
-   * outcome.
+   * unknown, the exception advises the user to repeat the purchase with the same key. The answer to
+   * the repeated purchase then shows the outcome.
    */
   private Purchase buy(StoreConfig config, String idempotencyKey) throws InterruptedException {
     StoreCalls store = context.clients().store(config);
@@ -132,7 +132,8 @@ public final class BuyCommand extends ToyctlCommand {
         String text = refused.message() + store.refusalSuffix(refused.refusal(), deadline.left());
         yield new ToyctlException(ExitCode.FAILED, "buy", text, Topic.PURCHASE.remedy(409));
       }
-      // The key was already used for a different purchase, so suggest the command without it.
+      // The key was already used for a different purchase, so suggest the same command without
+      // --key.
       case 422 ->
           new ToyctlException(ExitCode.FAILED, "buy", refused.message(), "toyctl buy" + operands);
       default -> {

@@ -54,9 +54,9 @@ public final class OrderCommand {
   }
 
   /**
-   * Prints a warning for each restore that has made the store reuse the order number {@code after}.
-   * A user who continues an earlier listing from this number may have read orders that the restore
-   * has dropped.
+   * Prints a warning for each restore that has rewound the store's order numbers to {@code after}
+   * or below. A user who continues an earlier listing with {@code --after} may then have read
+   * orders that the restore has dropped, and whose numbers the store uses again.
    */
   public static void warnOfRestores(CommandContext context, StoreCalls store, @Nullable Long after)
       throws InterruptedException {

@@ -129,7 +129,8 @@ public final class UpCommand extends ToyctlCommand {
 
   /**
    * Returns whether the store has stopped its sales because it was rolled back. Asks all order
-   * replicas, because a follower may not have learned of a recent stop yet.
+   * replicas instead of one, because a follower may not yet know that the sales have just been
+   * stopped.
    */
   private boolean areSalesStopped(StoreConfig config) throws InterruptedException {
     List<Node> replicas = config.nodes(Role.ORDER);
@@ -145,9 +146,9 @@ public final class UpCommand extends ToyctlCommand {
   }
 
   /**
-   * Creates the JVM's start-up caches with the long training run, if they are missing and worth the
-   * wait. With the built-in engine, they are created here only for a new store on several hosts.
-   * With another engine, they are created for any store.
+   * Creates the JVM's start-up caches, if they are missing, by running a temporary store under load
+   * for a minute or two. With the built-in engine, this method does so only for a new store on
+   * several hosts. With another engine, it does so for any store.
    */
   private void createCaches(StoreConfig config, boolean isNew) throws InterruptedException {
     Engine engine = config.replication().engine();
@@ -193,10 +194,11 @@ public final class UpCommand extends ToyctlCommand {
   }
 
   /**
-   * Returns the nodes for which the command waits: all nodes of this host, and the front ends of
-   * the other hosts if this host has none. A front end must be included, because it becomes ready
-   * only when the store accepts purchases. If this host has a front end, those of other hosts are
-   * left out, because they can be down for a long time.
+   * Returns the nodes for which the command waits. These are all nodes of this host. If this host
+   * has no front end, the front ends of the other hosts are added. The list needs a front end,
+   * because a ready front end shows that the store accepts purchases. If this host has a front end,
+   * the command does not wait for the front ends of other hosts, because they can be down for a
+   * long time.
    */
   private static List<Node> awaited(StoreConfig config, List<Node> local) {
     return local.stream().anyMatch(node -> node.role() == Role.FRONTEND)

@@ -91,8 +91,9 @@ public final class AotCacheTraining {
   private final Distribution distribution;
 
   /**
-   * Whether this training creates the default caches, which every store uses: the cache of toyctl,
-   * and the caches of nodes with the built-in engine and a process of their own.
+   * Whether this training creates the default caches, which every store uses. These are the cache
+   * of toyctl, and the caches for nodes that use the built-in engine and each run in a separate
+   * process.
    */
   private final boolean builtin;
 
@@ -136,10 +137,13 @@ public final class AotCacheTraining {
    * Returns the YAML settings that make the training store resemble the real stores that will use
    * its caches.
    *
-   * <p>Ratis is the default engine for a store on several hosts, which has certificates and three
-   * catalog replicas. The Ratis training enables both features, so that all its caches contain
-   * their classes, including the front end's cache. A shared process with the built-in engine
-   * usually belongs to a store on one server, which also has certificates.
+   * <p>Ratis is the default engine for a store on several hosts, and such a store has certificates
+   * and three catalog replicas. So the training store for Ratis gets certificates and three catalog
+   * replicas too. All caches of this training, including the front end's, then contain the classes
+   * for these two features.
+   *
+   * <p>A shared process with the built-in engine usually belongs to a store on one server. Such a
+   * store has certificates, so its training store gets certificates too.
    */
   private static String engineSettings(Engine engine, boolean shared, Path certificates) {
     String choice = "replication: {engine: " + EngineChange.name(engine) + "}\n";
@@ -154,7 +158,7 @@ public final class AotCacheTraining {
 
   /**
    * Runs the short training. It creates the caches of toyctl and of the nodes with the built-in
-   * engine, without profiles.
+   * engine. These caches contain no method profiles.
    */
   public static void runShort(Distribution distribution) throws IOException, InterruptedException {
     run(distribution, Engine.BUILTIN, false, null);
@@ -271,8 +275,9 @@ public final class AotCacheTraining {
     // "plain" starts the nodes that write no cache. In the training of another engine, these nodes
     // can use the caches of the built-in engine, which are always created first.
     Cluster plain = cluster(builtin ? caches.none() : distribution.aotCaches());
-    // The replicas of a group share one AOT cache, so only one of them may write it. This replica
-    // starts last, so that it first catches up as a follower and then becomes the leader.
+    // The replicas of a group share one AOT cache, so only one of them may write it. The writing
+    // replica starts last. It first catches up as a follower and then becomes the leader, so its
+    // cache covers the code of both roles.
     Node trainedReplica = config.nodes(Role.ORDER).getFirst();
     List<Node> catalogs = config.nodes(Role.CATALOG);
     List<Node> late =
@@ -303,15 +308,15 @@ public final class AotCacheTraining {
     }
     if (builtin) {
       // Stop one node, so that the "toyctl up" in runCommands has a node to start. The cache of
-      // toyctl then also covers that code.
+      // toyctl then also covers the code that starts nodes.
       var _ = plain.stop(List.of("order-1"), false, deadline);
     }
   }
 
   /**
-   * Runs the training for a shared process under load. The process that writes the cache runs the
-   * front end, and the replica of each group that becomes the leader. Any other replicas start
-   * without a cache.
+   * Runs the training for a shared process under load. The shared process that writes the cache
+   * contains the front end and one replica of each group, namely the replica that will become the
+   * leader. Any other replicas start without a cache.
    */
   private void runSharedUnder(TrainingLoad load, Cluster training)
       throws IOException, InterruptedException {
@@ -379,7 +384,8 @@ public final class AotCacheTraining {
         throw failure(ExitCode.TIMED_OUT, "the commands did not end" + endOfOutput(output));
       }
     } finally {
-      // Otherwise the commands could still start a node after this class has stopped all nodes.
+      // Kill the process if it still runs. Otherwise its commands could start a node after this
+      // class has stopped all nodes.
       process.destroyForcibly();
     }
     if (process.exitValue() != ExitCode.OK) {

@@ -23,7 +23,8 @@ final class CheckedExecution implements IExecutionStrategy {
   public int execute(ParseResult result) {
     ParseResult last = result;
     while (true) {
-      // Picocli ignores unknown words if the user asks for help.
+      // If the user asks for help, Picocli does not report unknown words itself, so report them
+      // here.
       if (!last.unmatched().isEmpty()) {
         throw new UnmatchedArgumentException(last.commandSpec().commandLine(), last.unmatched());
       }

@@ -13,8 +13,9 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 
 /**
  * Provides the values that shell completion offers for each option and parameter, spelled as users
- * type them. By default, Picocli would offer the Java names of enum constants, and would offer
- * nothing for a label such as {@code auto|never}.
+ * type them. By default, Picocli would offer the Java names of enum constants. It would also offer
+ * nothing for an option whose values are listed only in its {@code paramLabel}, such as {@code
+ * auto|never}.
  */
 final class Choices {
   private Choices() {}
@@ -31,8 +32,8 @@ final class Choices {
       copy.addOption(
           option.toBuilder()
               .scopeType(CommandLine.ScopeType.LOCAL)
-              // Use the option's name as its label. In Picocli's script for bash, all options with
-              // the same label would get the same completion values.
+              // Give each option a unique paramLabel by using its name. In Picocli's script for
+              // bash, all options with the same paramLabel would get the same completion values.
               .paramLabel(option.longestName())
               .completionCandidates(of(option))
               .build());

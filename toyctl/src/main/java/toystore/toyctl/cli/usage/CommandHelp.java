@@ -8,8 +8,8 @@ import picocli.CommandLine.Model.OptionSpec;
 import toystore.toyctl.cli.context.Hints;
 
 /**
- * The help text of a command. Only the help of toyctl itself lists the exit codes and the options
- * that all commands have in common.
+ * The help text of a command. The exit codes and the options that all commands have in common
+ * appear only in the top-level help, {@code toyctl --help}.
  */
 final class CommandHelp extends Help {
   private CommandHelp(CommandSpec spec, ColorScheme colors) {

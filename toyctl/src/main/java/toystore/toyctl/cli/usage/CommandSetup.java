@@ -27,8 +27,8 @@ public final class CommandSetup {
         .setOut(invocation.out())
         .setErr(invocation.err())
         .setCaseInsensitiveEnumValuesAllowed(true)
-        // By default, Picocli replaces an argument @FILE with the arguments that this file
-        // contains.
+        // Take an argument that begins with @ literally. By default, Picocli replaces an argument
+        // @FILE with the arguments that this file contains.
         .setExpandAtFiles(false)
         .setHelpFactory(new CommandHelp.Factory())
         .setExecutionStrategy(new CheckedExecution(context))

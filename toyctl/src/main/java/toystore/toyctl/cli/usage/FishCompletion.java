@@ -50,9 +50,10 @@ final class FishCompletion {
     for (CommandLine subcommand : Subcommands.visibleCommands(command)) {
       String name = subcommand.getCommandName();
       add(noSubcommand, "-a " + name, description(subcommand.getCommandSpec()));
-      // Fish only tests whether a word occurs somewhere on the command line. So exclude the other
-      // commands that have a subcommand with the same name. Otherwise 'toyctl backup check' would
-      // offer the options of 'toyctl check'.
+      // Fish's condition only tests whether a word occurs somewhere on the command line. So it
+      // would mistake 'toyctl backup check' for 'toyctl check', and offer the wrong options. To
+      // prevent this, find the sibling commands (here 'backup') that have a subcommand with this
+      // name, and require that the user has typed none of them.
       List<String> groups =
           Subcommands.visibleCommands(command).stream()
               .filter(other -> other.getSubcommands().containsKey(name))

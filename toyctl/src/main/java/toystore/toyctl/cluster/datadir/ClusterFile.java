@@ -114,9 +114,10 @@ public final class ClusterFile {
       return;
     }
     checkEngine(data, found.engine(), config.replication().engine());
-    // An early version of toyctl recorded no list of nodes. It stored the number of catalog nodes
-    // instead of the setting catalog.replicas. These two numbers can differ, because the settings
-    // can list more catalog nodes than catalog.replicas requires.
+    // If the file has no list of nodes, an early version of toyctl wrote it. In such a file,
+    // catalogReplicas is the number of catalog nodes, not the value of the setting
+    // catalog.replicas. These two numbers can differ, because the settings can list more catalog
+    // nodes than catalog.replicas requires.
     boolean early = found.nodes().isEmpty();
     int present = early ? found.catalogReplicas() : count(found.nodes(), Role.CATALOG);
     int given = early ? count(config.nodes(), Role.CATALOG) : config.catalog().replicas();
@@ -190,9 +191,9 @@ public final class ClusterFile {
    * missing, or was written by an early version that did not record the nodes.
    *
    * @param hasSettingsFile whether the user gave a settings file. If so, the settings may also
-   *     contain replicas that have not run on this host, for example replicas of other hosts.
-   *     Without a settings file, such replicas probably never belonged to the store, and are
-   *     refused. They would start empty, and could outvote the replicas that have the orders.
+   *     contain replicas without a marker, for example replicas of other hosts. If not, a replica
+   *     without a marker probably never belonged to the store, and the check fails. Such replicas
+   *     would start empty, and could outvote the replicas that have the orders.
    */
   private static void checkMarkers(Path data, StoreConfig config, boolean hasSettingsFile) {
     List<String> markers;
@@ -281,8 +282,8 @@ public final class ClusterFile {
     if (found == null) {
       RecordedZone.record(data, config);
     }
-    // For a new store, the null test avoids the call of equals. The generated equals of a record is
-    // slow on its first call.
+    // The test for null only saves time: it spares a new store the call of equals. The generated
+    // equals of a record is slow on its first call.
     if (found == null || !settings.equals(found)) {
       DurableFiles.replaceShared(RecordedSettings.file(data), Json.toJson(settings));
     }

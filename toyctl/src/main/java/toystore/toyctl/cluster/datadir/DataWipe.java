@@ -44,8 +44,8 @@ public final class DataWipe {
               + RehearsalCue.DIRECTORY);
 
   /**
-   * The name of the file that lists the sales which were dropped by restoring an earlier restore
-   * point.
+   * The name of the file that lists the sales which a restore has dropped, because they were made
+   * after its restore point.
    */
   public static final String DROPPED_SALES = "dropped-by-restore.csv";
 
@@ -73,8 +73,9 @@ public final class DataWipe {
     RunFiles runs = new RunFiles(data);
     Path logs = NodeLog.directory(data);
     Path members = MembershipMarkers.directory(data);
-    // Include the replicas that have a membership marker. If an early version of toyctl started the
-    // store with a settings file, config might lack some of the store's nodes.
+    // Include the replicas that have a marker file in members/, because config might lack some of
+    // the store's nodes. This can happen if an early version of toyctl started the store with a
+    // settings file.
     Set<String> nodes = new LinkedHashSet<>(MembershipMarkers.names(data));
     config.nodes().forEach(node -> nodes.add(node.name()));
     config.topology().changes().removed().forEach(node -> nodes.add(node.name()));
@@ -132,8 +133,8 @@ public final class DataWipe {
   }
 
   /**
-   * Deletes the entries with these names in a directory. Also works if the directory is a symbolic
-   * link to a directory on another disk.
+   * Deletes the entries of a directory whose names match the pattern. Also works if the directory
+   * is a symbolic link to a directory on another disk.
    */
   private static void deleteEntries(Path directory, Pattern names) throws IOException {
     if (!Files.isDirectory(directory)) {
@@ -154,7 +155,10 @@ public final class DataWipe {
     }
   }
 
-  /** Deletes an empty directory. A symbolic link remains, so that the next store can use it. */
+  /**
+   * Deletes a directory if it is empty. If the path is a symbolic link to a directory, the link is
+   * kept, so that a new store in this data directory uses the same location.
+   */
   private static void deleteIfEmpty(Path directory) throws IOException {
     try {
       if (!Files.isSymbolicLink(directory)) {

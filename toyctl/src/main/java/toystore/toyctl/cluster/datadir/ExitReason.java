@@ -30,20 +30,22 @@ public final class ExitReason {
       Pattern.compile(
           "setsid: |Error: |Error occurred during |Unrecognized |/.*: error while loading ");
 
-  /** The number of bytes at the end of the log that this class searches for a reason. */
+  /** The number of bytes at the end of the log file that this class searches for a reason. */
   private static final int TAIL = 16_384;
 
   private ExitReason() {}
 
   /**
-   * Returns the last reason in a log, or null if the log contains no reason.
+   * Returns the last exit reason that a process has written to its log file, or null if it has
+   * written none.
    *
-   * @param outputStart where the output of the process begins, as a byte offset in the log
+   * @param outputStart where the output of the process begins, as a byte offset in the log file
    */
   public static @Nullable String of(Path log, long outputStart) {
     String output = tail(log, outputStart);
-    // NO_JAVA must match at the very beginning of the process's output. Test it only if the output
-    // is short, because the tail of a long output begins somewhere in the middle.
+    // NO_JAVA must match at the very beginning of the process's output, but only the last TAIL
+    // bytes were read. So test it only if the text is so short that it is certainly the whole
+    // output.
     if (output.length() < TAIL / 2 && NO_JAVA.matcher(output).lookingAt()) {
       return "Java did not start: " + String.join("; ", output.lines().limit(2).toList());
     }
@@ -77,7 +79,7 @@ public final class ExitReason {
     try {
       return NodeLog.tail(log, from, TAIL);
     } catch (IOException _) {
-      // Without a readable log the reason is unknown.
+      // Without a readable log file, the reason is unknown.
       return "";
     }
   }

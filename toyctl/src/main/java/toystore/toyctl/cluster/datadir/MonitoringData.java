@@ -11,7 +11,7 @@ public final class MonitoringData {
   public static final String PROMETHEUS = "prometheus";
   public static final String GRAFANA = "grafana";
 
-  /** The names of both programs, which are also the names of their run files and logs. */
+  /** The names of both programs, which are also the names of their run files and log files. */
   static final List<String> PROGRAMS = List.of(PROMETHEUS, GRAFANA);
 
   private MonitoringData() {}

@@ -30,9 +30,9 @@ public final class NodeLog {
   }
 
   /**
-   * Returns the path of the file beside a log file, to which the node writes a second copy of the
-   * reason why it ends. The file is allocated at its full length before the node starts, so that
-   * the node can write the reason even if the disk is full.
+   * Returns the path of the reserve file that belongs to a log file. When a node ends itself, it
+   * writes the reason to both files. The reserve file is allocated at its full length before the
+   * node starts, so that the node can write the reason even if the disk is full.
    */
   public static Path reservePath(Path log) {
     return log.resolveSibling(log.getFileName() + ".end");
@@ -69,7 +69,7 @@ public final class NodeLog {
   }
 
   /**
-   * Reads the end of a log, which may span several rotated files.
+   * Reads the end of a process's output, which may span several rotated log files.
    *
    * @param from the earliest offset to read. Offsets count from the beginning of the whole output;
    *     see {@link RotatedLog}

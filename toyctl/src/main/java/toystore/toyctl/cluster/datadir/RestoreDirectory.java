@@ -23,8 +23,8 @@ import toystore.toyctl.cluster.ToyctlException;
  * {@code DESTINATION.restoring-PID}.
  *
  * <p>A restore builds the files in the temporary directory, and then moves them up into the data
- * directory. No node may start while the temporary directory of a whole store exists, because
- * replicas whose files are still missing would start as new, empty replicas.
+ * directory. When a whole store is restored, no node may start until the temporary directory is
+ * gone. Otherwise, replicas whose files are still missing would start as new, empty replicas.
  */
 public final class RestoreDirectory {
   private static final String INFIX = ".restoring-";
@@ -32,8 +32,8 @@ public final class RestoreDirectory {
   private RestoreDirectory() {}
 
   /**
-   * Returns the placeholder path that serves as the destination when a whole data directory is
-   * restored.
+   * Returns the destination that stands for a restore of the whole data directory. This path is
+   * never created. It only determines the name and location of the temporary directory.
    */
   public static Path wholeStore(Path data) {
     return data.resolve("all");
@@ -51,8 +51,8 @@ public final class RestoreDirectory {
   public static void deleteAbandoned(Path destination) throws IOException {
     for (Path directory : all(destination)) {
       long pid = Long.parseLong(name(directory).substring(prefix(destination).length()));
-      // A directory with the pid of this process is abandoned too. It comes from an earlier run in
-      // a container, where every run of toyctl has the same pid.
+      // If a directory has the pid of this process in its name, it is abandoned too. It was left by
+      // an earlier run in a container, where every run of toyctl has the same pid.
       if (pid == ProcessHandle.current().pid() || ProcessHandle.of(pid).isEmpty()) {
         DurableFiles.deleteTree(directory);
       }

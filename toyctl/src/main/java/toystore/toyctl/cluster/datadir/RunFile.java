@@ -17,7 +17,7 @@ import toystore.internal.codec.Json;
  * @param startTicks when the process began, in clock ticks since the boot of the machine, or {@link
  *     #UNKNOWN}; this number distinguishes the process from a later process with the same pid, even
  *     after a change of the machine's clock
- * @param logStart the offset in the log of the node at which the output of this process begins
+ * @param logStart the offset in the node's log file at which the output of this process begins
  * @param desired whether the user wants the node to run
  * @param restarts the number of times that the supervisor has restarted the node since a user
  *     started the node
@@ -95,10 +95,10 @@ public record RunFile(
   private boolean startedAsRecorded(ProcessHandle process) {
     Optional<ProcessStat> stat = ProcessStat.read(pid);
     if (startTicks != UNKNOWN && stat.isPresent()) {
-      // Equal ticks with a different start time have two possible causes. The clock may have been
-      // set, and this is still the same process. Or the machine has rebooted, and another program
-      // got the same pid at the same tick after the boot. The command line distinguishes the two
-      // cases.
+      // If the start ticks match the recorded ones but the wall-clock start time does not, there
+      // are two possible causes. The clock may have been set, and this is still the same process.
+      // Or the machine has rebooted, and another program got the same pid at the same tick after
+      // the boot. The command line distinguishes the two cases.
       return stat.get().startTicks() == startTicks
           && (startedAtSameTime(process) || commandLineContainsName());
     }

@@ -60,7 +60,10 @@ public final class RunFiles {
     return directory.resolve(node + SUFFIX);
   }
 
-  /** Whether a replica of this host runs, and still has to copy the data of its group. */
+  /**
+   * Returns whether this replica runs on this host and is still joining its group, which means that
+   * it has yet to copy the group's data.
+   */
   public boolean isJoining(String node) {
     return MembershipMarkers.isJoining(data, node) && process(node).isPresent();
   }
@@ -74,9 +77,9 @@ public final class RunFiles {
   }
 
   /**
-   * Throws an exception if the process of a node of this host has ended, so that no command waits
-   * for it until its deadline. Does nothing if the node has no run file, because such a node may be
-   * running on another host.
+   * Throws an exception if the node has a run file but its process has ended. This keeps a command
+   * from waiting for the dead node until the command's deadline. Does nothing if the node has no
+   * run file, because such a node may be running on another host.
    */
   public void requireRunning(String node) {
     if (read(node).isPresent() && process(node).isEmpty()) {
@@ -86,8 +89,9 @@ public final class RunFiles {
           "the process of this node has ended (log: "
               + NodeLog.path(data, node).toAbsolutePath()
               + ")",
-          // Suggest "up" instead of starting only this node. A failed start stops the other nodes
-          // that it has started, so this node alone might wait in vain for a majority.
+          // Suggest "up" instead of starting only this node. When a start fails, toyctl also stops
+          // the other nodes that it has just started. So if only this node were started again, it
+          // might wait in vain for a majority.
           "toyctl up");
     }
   }
@@ -163,8 +167,8 @@ public final class RunFiles {
   }
 
   /**
-   * Records that a user is stopping a node. This method renames the run file, because a file can be
-   * renamed even if the disk is full.
+   * Records that a user is stopping a node. This method renames the run file instead of rewriting
+   * it, because a rename works even if the disk is full.
    */
   public void markAsStopping(String node) throws IOException {
     try {
@@ -227,8 +231,9 @@ public final class RunFiles {
 
   /**
    * Returns whether a run file was copied from another data directory. This is the case if its
-   * process is alive and uses another directory that still exists. If the other directory does not
-   * exist, it was renamed to this one, and the run file is valid.
+   * process is alive and uses another directory that still exists. If the process's directory does
+   * not exist, this method assumes that the directory was renamed to {@code data}, so the run file
+   * is no copy.
    */
   private boolean isCopied(RunFile run) {
     return ServedDirectory.otherThan(data, run.pid()).filter(Files::isDirectory).isPresent()
@@ -265,8 +270,9 @@ public final class RunFiles {
   }
 
   /**
-   * Returns the exit reason in this node's own log file, or null if there is none. If several nodes
-   * share a process, a node can have ended while the process is still alive.
+   * Returns the exit reason in this node's own log file, or null if there is none. A reason can
+   * exist while the process is still alive, because a node that shares its process with other nodes
+   * can end before the process does.
    */
   public @Nullable String loggedReason(RunFile run) {
     return ExitReason.of(log(run.node()), run.logStart());
