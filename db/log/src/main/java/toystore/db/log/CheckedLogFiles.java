@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The caller must compare the log with the member's state machine before it starts the member,
  * to find out whether the log has lost its last entries. A started member takes part in elections
- * at once, and an election cannot tell such a log from a log that is merely behind.
+ * at once. A member that has lost entries looks like a member that is merely behind, and its vote
+ * could elect a leader that lacks committed entries.
  */
 public sealed interface CheckedLogFiles {
   /** The directory contains no log. */

@@ -8,8 +8,9 @@ import java.util.List;
  * Changes the members of a group while the group runs. Only one member at a time is added or
  * removed.
  *
- * <p>After a change, a running member may keep settings that still list the members from before
- * that change. Its settings must be up to date when it next starts.
+ * <p>Each member's settings also list the members of the group. A running member can continue after
+ * a change although its settings still contain the old list. The settings must be updated before
+ * the member starts again.
  */
 public interface GroupMembership {
   /**

@@ -16,15 +16,16 @@ public final class LogRetention {
   private static final System.Logger LOG = System.getLogger(LogRetention.class.getName());
 
   /**
-   * The minimum size that an entry counts towards the log's limit in bytes, even if the entry is
-   * smaller. Each engine keeps an index of all entries in the heap, so the limit in bytes must also
-   * limit the number of entries.
+   * The smallest size that is assumed for an entry when the log is compared with its limit in
+   * bytes. A smaller entry counts as this size, so the limit in bytes also limits the number of
+   * entries. That is needed because each engine uses heap memory for each entry, in an index of its
+   * log.
    */
   public static final int MIN_ENTRY_BYTES = 1 << 10;
 
   /**
-   * The number of times that the size of the log is measured while the member applies {@link
-   * LogSettings#maxBytes} bytes of entries.
+   * Determines how often the size of the log is measured. The size is measured again whenever the
+   * member has applied {@link LogSettings#maxBytes} divided by this number of bytes.
    */
   private static final int MEASUREMENTS = 32;
 
@@ -119,8 +120,9 @@ public final class LogRetention {
             ? persist.get().thenApply(LogPosition::index)
             : CompletableFuture.completedFuture(durableIndex);
     durable
-        // Delete nothing after appliedIndex. The state machine may have fetched later changes from
-        // another member, which the engine has not registered yet.
+        // Delete no entry after appliedIndex, even if the state machine reports a higher durable
+        // index. The state machine may have just fetched later changes from another member, and the
+        // engine may not know yet that it can skip the entries with these changes.
         .thenAccept(index -> delete(Math.min(index, appliedIndex), excess))
         .whenComplete((_, e) -> {
           if (e != null) {

@@ -63,8 +63,8 @@ public interface ReplicatedState {
   }
 
   /**
-   * Returns whether a command is a fence. A fence changes no data, and only marks a log index for a
-   * backup.
+   * Returns whether a command is a fence. A fence changes no data. It only marks a position in the
+   * Raft log, for example the position at which a backup is made.
    */
   default boolean isFence(byte[] command) {
     return false;

@@ -31,8 +31,9 @@ public final class BulkInsert<R> {
 
   /**
    * The statement that inserts {@link #ROWS_PER_STATEMENT} rows. Leftover rows are inserted singly
-   * with {@link #oneRow}. There are no statements for other numbers of rows, because H2 caches
-   * parsed statements by their text.
+   * with {@link #oneRow}. This class uses only these two statements, because H2 caches parsed
+   * statements by their text. Each other number of rows would need a different text, which H2 would
+   * have to parse and cache too.
    */
   private final String manyRows;
 

@@ -72,9 +72,10 @@ final class DamageClassifier {
   }
 
   /**
-   * Returns whether the failure is a single allocation that was too large for the heap. While a
-   * file is being opened, this shows damage: H2 allocates as many bytes as a length field in the
-   * file says, whereas it reads an undamaged file page by page with little memory.
+   * Returns whether the failure is a single allocation that was too large for the heap. If this
+   * happens while a file is being opened, the file is damaged. H2 reads an intact file page by
+   * page, with little memory. But if a length field in the file is damaged, H2 tries to allocate as
+   * many bytes as that field states.
    *
    * <p>Two other causes of an {@link OutOfMemoryError} do not show damage, so this method returns
    * false for them. The heap may have been almost full already, which means that it is too small

@@ -137,8 +137,8 @@ public final class Database implements AutoCloseable {
   }
 
   /**
-   * Sets the transaction that attaches {@link RowChecksums} to the tables. Runs this transaction
-   * now, and again at each call of {@link #watchNewTables}.
+   * Sets the transaction that starts to maintain {@link RowChecksums} for the tables of the file.
+   * Runs this transaction now, and again at each call of {@link #watchNewTables}.
    */
   void watchTablesWith(DatabaseWork<Boolean> work) {
     watchTables = work;

@@ -16,24 +16,26 @@ import toystore.db.log.files.UninterruptibleFile;
  */
 final class H2Channel extends FileBaseDefault {
   /**
-   * While this scoped value is bound, the channel syncs all earlier writes before it overwrites an
-   * existing part of the file. This protects the last synced state from being overwritten: H2
-   * reuses the space of a commit only after a later commit has replaced it, and the sync makes that
-   * later commit durable.
+   * A switch that makes the channel sync all earlier writes before it overwrites an existing part
+   * of the file. The switch is on while this scoped value is bound.
+   *
+   * <p>H2 reuses the space of old data once a later commit has replaced them, even if that commit
+   * is not durable yet. A power loss could then destroy both the old data and the later commit. The
+   * sync prevents this, because it makes the later commit durable first.
    */
   static final ScopedValue<Boolean> SYNC_BEFORE_OVERWRITING = ScopedValue.newInstance();
 
   private final UninterruptibleFile file;
   private final UnsyncedWrites unsynced;
 
-  /** The thread that opens the file is the only one that writes it. */
+  /** The thread that has opened the file. No other thread writes the file. */
   private final Thread writer = Thread.currentThread();
 
   /**
    * The exception of a failed read on the writer thread, or null. Once it is set, the channel
-   * refuses all writes. If a read fails in the middle of a commit, H2 discards the undo log, and
-   * would then write the half-finished commit to the file. No later start could distinguish that
-   * from a complete commit.
+   * refuses all writes. This is necessary because H2 discards a transaction's undo log if a read
+   * fails in the middle of its commit. H2 would then write the half-finished commit to the file,
+   * and no later start could distinguish it from a complete commit.
    */
   private volatile @Nullable IOException failedReadOfWriter;
 

@@ -14,22 +14,26 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the commit at which an H2 file is opened. H2 stores each commit as a {@linkplain H2Chunk
- * chunk}. A chunk includes a <i>layout</i>, which lists the earlier chunks, and it predicts the
- * position of the next chunk.
+ * chunk}. A chunk includes a <i>layout</i>, which lists the earlier chunks. It also stores the
+ * position at which H2 expects to write the next chunk, called the <i>predicted</i> position.
  *
  * <p>Usually no search is needed. After a crash, the list of {@link UnsyncedWrites} identifies the
- * newest complete chunk. After a normal stop, the file header points to it.
+ * newest complete chunk. After a normal stop, the file header points to that chunk.
  *
- * <p>This class must search if a release before 1.3.0 has closed the file, if the list is lost, or
- * if the file is truncated. The search starts from two chunks: the chunk to which the header
- * points, and the last chunk in the file. It then follows their successors. User text in a row can
- * look exactly like a chunk. So the search accepts a candidate only if its layout correctly states
- * the position and the time, to the millisecond, of another chunk in the file.
+ * <p>This class must search if a release of the store before 1.3.0 has closed the file, if the list
+ * is lost, or if the file is truncated. The search starts from two chunks: the chunk to which the
+ * header points, and the last chunk in the file. It then follows their successors. User text in a
+ * row can look exactly like a chunk, but a user cannot know when H2 wrote the real chunks. So the
+ * search accepts a candidate only if its layout correctly states the position of another chunk in
+ * the file and the time, to the millisecond, at which that chunk was written.
  *
- * <p>An earlier crash can have left torn commits in the file. The search recognizes them by their
- * older time, so it assumes that the clock was not set back after that crash. The search can end at
- * a commit that is older than the newest commit that the file once had. The node then logs a
- * warning, and starts only if its Raft log or another replica has the later entries.
+ * <p>An earlier crash can have left torn (partly written) commits in the file. The search
+ * recognizes them because their timestamps are older than those of the commits written after that
+ * crash. So it assumes that the clock was not set back after the crash.
+ *
+ * <p>If the file has lost its newest commits, the search ends at an older commit. The node then
+ * logs a warning, and starts only if its Raft log or another replica has the entries of the lost
+ * commits.
  */
 final class H2CommitChoice {
   private static final System.Logger LOG = System.getLogger(H2CommitChoice.class.getName());
@@ -107,8 +111,9 @@ final class H2CommitChoice {
   private void search(@Nullable SFChunk named) {
     follow(named);
     if (named != null) {
-      // Also try the positions that the chunk did not predict. The predicted position can still
-      // hold a stale commit that was discarded after an earlier crash.
+      // Also look for the next chunk at other positions than the predicted position. The chunk that
+      // was found at the predicted position may be a stale commit that was discarded after an
+      // earlier crash.
       followUnpredicted(named);
     }
     // Also search backwards from the end of the file, because H2 does not update the header when it
@@ -130,9 +135,10 @@ final class H2CommitChoice {
 
   /**
    * Looks for the successor of {@code previous} at the positions that {@code previous} did not
-   * predict. This is necessary because the file header still points to the previous chunk when H2
-   * has written a chunk at an unpredicted position. Only a few positions are possible: a new chunk
-   * always begins directly after another chunk, or directly after the file header.
+   * predict. When H2 has written a chunk at such a position, the file header still points to the
+   * previous chunk, so neither the header nor the prediction leads to the new chunk. Only a few
+   * positions are possible: a new chunk always begins directly after another chunk, or directly
+   * after the file header.
    */
   private void followUnpredicted(SFChunk previous) {
     long next = previous.version + 1;
@@ -172,10 +178,12 @@ final class H2CommitChoice {
   }
 
   /**
-   * Returns whether {@code chunk} was written after {@code than}. Compares the times first, and
-   * uses the versions only to break a tie. A commit that was discarded after an earlier crash can
-   * be torn, and can have the same version as the commits that replaced it, or a higher version.
-   * But its time is older.
+   * Returns whether {@code chunk} was written after {@code than}. Compares the timestamps first,
+   * and uses the versions only to break a tie.
+   *
+   * <p>The versions alone would mislead. After a crash, H2 continues from an older commit and
+   * assigns the following version numbers again. So a discarded commit, which may be torn, can have
+   * a version at least as high as the commits that replaced it. Its timestamp, however, is older.
    */
   private static boolean isLater(SFChunk chunk, SFChunk than) {
     return chunk.time > than.time || (chunk.time == than.time && chunk.version > than.version);

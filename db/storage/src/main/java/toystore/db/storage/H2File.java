@@ -93,9 +93,10 @@ record H2File(Path path, String h2Path, int cacheKb) {
     Path file = path.resolveSibling(path.getFileName() + SUFFIX);
     boolean isNew = !StoredFiles.exists(file) || Files.size(file) == 0;
     H2FileRecovery.beforeOpening(file);
-    // H2 already commits while it opens the file, and these commits must not overwrite the last
-    // synced state. The WriterConnection that normally prevents this does not exist yet, so the
-    // channel syncs before it overwrites anything.
+    // H2 already commits while it opens the file. These commits must not overwrite the data of the
+    // last sync, which the recovery from a power loss would need. Normally the WriterConnection
+    // protects these data, but it does not exist yet. So make the H2Channel sync the file before it
+    // overwrites anything.
     Connection connection =
         ScopedValue.where(H2Channel.SYNC_BEFORE_OVERWRITING, true).call(this::connect);
     try {

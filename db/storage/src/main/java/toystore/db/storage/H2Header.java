@@ -73,10 +73,12 @@ final class H2Header {
   }
 
   /**
-   * Returns whether another program has committed to the file and then closed it. The store never
-   * lets H2 close a file normally, but writes the field {@code clean} itself, together with its own
-   * copy of the version. So a clean header in which that copy differs from {@code version} must
-   * come from another program.
+   * Returns whether another program has committed to the file and then closed it.
+   *
+   * <p>The store never lets H2 close a file normally. Instead, the store sets the header field
+   * {@link #CLEAN} itself, and at the same time copies the field {@code version} into {@link
+   * #STORE_VERSION}. So if the header is marked as clean but these two versions differ, another
+   * program must have written the header.
    */
   static boolean showsOtherWriter(Path path) {
     try (UninterruptibleFile file = UninterruptibleFile.open(path, StandardOpenOption.READ)) {

@@ -178,10 +178,13 @@ final class H2Layout extends SingleFileStore {
   }
 
   /**
-   * Writes a commit with up to two corrections, and does not sync the file. The first correction is
-   * the change that {@link InterruptedCommit} has made to the undo logs. The second removes from
-   * the layout the dead chunks whose space was reused. If H2 could not find a chunk that the layout
-   * lists, it would ignore the header and run its own search for the newest chunk.
+   * Writes a commit with up to two corrections, and does not sync the file.
+   *
+   * <p>The first correction stores the changes with which {@link InterruptedCommit} has ended
+   * interrupted transactions. The second correction removes from the layout each dead chunk whose
+   * space was reused. This is needed because H2 looks for every listed chunk when it opens the
+   * file. If a chunk were missing, H2 would ignore the file header and run its own, unsafe search
+   * for the newest chunk.
    *
    * @return whether there was anything to correct
    */

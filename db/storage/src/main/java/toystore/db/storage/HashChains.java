@@ -42,8 +42,9 @@ final class HashChains {
   private record Table(LongBuffer buckets, IntBuffer links) {}
 
   /**
-   * Provides the off-heap memory of the tables. It is a shared arena, because the JVM would limit
-   * direct buffers or an automatic arena to the size of the heap.
+   * The arena that provides the off-heap memory of the tables. It is a shared arena, because the
+   * JVM does not limit the memory of this kind of arena. With direct buffers or an automatic arena,
+   * the tables could use at most as much memory as the maximum heap size.
    */
   private final Arena arena = Arena.ofShared();
 

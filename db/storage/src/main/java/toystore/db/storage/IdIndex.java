@@ -65,8 +65,8 @@ public final class IdIndex<R> {
   private final long seed;
 
   /**
-   * The number of indexed rows that H2 has committed. A missing row before this position shows
-   * damage.
+   * The number of indexed rows that H2 has committed. If a row with a lower position than this
+   * number is missing from the table, the file is damaged.
    */
   private volatile long committed;
 

@@ -24,9 +24,10 @@ import org.h2.value.VersionedValue;
  * <p>This class removes the mark, so that H2 rolls the transaction back. Nothing is lost, because
  * the Raft log still has the entries that the transaction wrote.
  *
- * <p>Finishing the commit instead would be wrong if release 2.0.0 has opened the file since the
- * crash. The catalog of that release deletes the visible rows that are newer than the Raft log
- * position stored in the file, so the finished commit would lack these rows.
+ * <p>This class does not finish the commit instead, because the store's older release 2.0.0 may
+ * have opened the file since the crash. A catalog replica of that release deletes visible rows that
+ * are newer than the Raft log position stored in the file. These can include rows of the
+ * interrupted commit, so the finished commit would lack them.
  */
 public final class InterruptedCommit {
   private static final String UNDO_LOG = TransactionStore.UNDO_LOG_NAME_PREFIX + ".";
@@ -38,9 +39,9 @@ public final class InterruptedCommit {
   private static final String UNDONE = "toystore.undone";
 
   /**
-   * The number of bits by which H2's operation id is shifted right to get a transaction id. Each
-   * row that is not yet visible has an operation id, which identifies the transaction that changed
-   * the row.
+   * The number of low bits of an H2 operation id that do not belong to the transaction id. H2 marks
+   * each changed row with an operation id until a commit makes the row visible. Shifting the
+   * operation id right by this many bits yields the id of the transaction that changed the row.
    */
   private static final int LOG_ID_BITS = 40;
 
@@ -65,8 +66,9 @@ public final class InterruptedCommit {
           undoLog.remove(undoLog.lastKey());
           store.openMap(UNDONE);
         } else {
-          // All rows of the commit are visible. Keep the commit, because release 2.0.0 may have
-          // opened the file since the crash and written changes that depend on it.
+          // All rows of the commit are visible, so keep the commit. Rolling it back would be
+          // unsafe: the store's release 2.0.0 may have opened the file since the crash, and written
+          // changes that depend on these rows.
           undoLog.clear();
         }
         changed = true;
@@ -96,9 +98,10 @@ public final class InterruptedCommit {
    * Returns whether this class has rolled back an interrupted commit in the file since the last
    * call of {@link #forget}.
    *
-   * <p>If so, the order replica's table {@code verified}, which records how many orders were
-   * checked, may be wrong. Release 2.0.0 may have checked some rows of the commit before the
-   * rollback removed them.
+   * <p>If so, an order replica must not trust its table {@code verified}, which records how many
+   * orders it has checked for damage. The store's release 2.0.0 may have counted orders of the
+   * interrupted commit as checked. This class has since removed these orders, so the next check
+   * would report them as missing.
    */
   public static boolean wasUndone(Connection connection) throws SQLException {
     return WriterConnection.store(connection).hasMap(UNDONE);

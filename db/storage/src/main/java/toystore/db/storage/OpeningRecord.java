@@ -17,12 +17,14 @@ import toystore.db.log.files.BoundedInput;
  * if its heap is merely too small for an intact file.
  *
  * <p>To distinguish the two cases, this class makes the JVM write a heap dump if it runs out of
- * memory while it opens the file. The next process checks the size of the dump. If the heap was far
- * from full, a single allocation was too large, which happens only with a damaged file.
+ * memory while it opens the file. It also writes the maximum heap size to a small file, the
+ * <i>opening record</i>. The next process compares the size of the dump with that maximum. If the
+ * heap was far from full, a single allocation was too large, which happens only with a damaged
+ * file.
  */
 public final class OpeningRecord {
   /**
-   * The type byte of the record that ends a complete heap dump. The record's other two fields, a
+   * The type byte of the marker that ends a complete heap dump. The marker's other two fields, a
    * time and a length, are both 0.
    */
   private static final long DUMP_END = 0x2c;
@@ -35,7 +37,7 @@ public final class OpeningRecord {
   private final Path heapDump;
 
   /**
-   * Creates the record for an H2 file. Does not access the disk.
+   * Creates the object that manages the opening record of an H2 file. Does not access the disk.
    *
    * @param file the path of the H2 file without H2's suffix
    */

@@ -30,7 +30,10 @@ final class ReadConnectionPool {
   private final Object reservedLock = new Object();
   private @Nullable Connection reserved;
 
-  /** Once this field is true, no connection may be opened, because H2 would open the file again. */
+  /**
+   * Whether {@link #close} was called. No connection may be opened afterwards, because a new
+   * connection would make H2 open the file again.
+   */
   private volatile boolean closed;
 
   ReadConnectionPool(H2File file, int poolSize, FirstFailure failure) {

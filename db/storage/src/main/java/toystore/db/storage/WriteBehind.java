@@ -156,9 +156,10 @@ public final class WriteBehind<C> {
   }
 
   /**
-   * Runs when the timer of an interval expires. Flushes only if no other flush has begun since the
-   * timer was set. Without this condition, the timer of each batch that filled up early would cause
-   * an extra flush, and the transactions would become ever smaller.
+   * Flushes the pending changes when the flush interval expires, unless another flush has begun
+   * since the timer was set. A batch that fills up is flushed early, but its timer keeps running.
+   * If that timer caused a flush too, it would cut the next batch short, and the transactions would
+   * become ever smaller.
    */
   private void flushUnlessDone(long flushesBefore) {
     if (flushes == flushesBefore) {
@@ -246,8 +247,9 @@ public final class WriteBehind<C> {
    * syncs the file. One transaction writes the pending changes and the fetched changes. The caller
    * must ensure that no log entry is applied during this call.
    *
-   * @param position the log position of the fetched state. A caller that installs a state in parts
-   *     passes the new position only with the last part, and the old position with all other parts
+   * @param position the position of the last log entry whose changes were fetched. If the caller
+   *     writes the fetched changes in several calls, only the last call may pass this new position.
+   *     The earlier calls pass the position from before the fetch
    */
   public CompletableFuture<LogPosition> install(LogPosition position, List<C> changes) {
     lock.lock();

@@ -9,8 +9,9 @@ import org.h2.jdbc.JdbcConnection;
 import org.h2.mvstore.MVStore;
 
 /**
- * The connection that writes an H2 file. It prevents H2 from overwriting any data of the last
- * synced state before the next sync, because a power loss may leave only that state.
+ * The connection that writes an H2 file. After a power loss, the file may have to be opened in the
+ * state of its last sync. So this class prevents H2 from overwriting any data of that state before
+ * the next sync.
  *
  * <p>By default, H2 may reuse the space of data 45 s after a later commit has replaced them, even
  * if that commit is not synced. But H2 never overwrites a version of its {@link MVStore} that is

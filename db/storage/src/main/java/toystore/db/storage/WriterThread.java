@@ -196,7 +196,7 @@ final class WriterThread {
         }
       } finally {
         // Without this statement, H2 would keep the database open in this JVM. The next connection
-        // to the same path would use this database.
+        // to the same path would reuse the open database instead of opening the file again.
         statement.execute("SHUTDOWN IMMEDIATELY");
       }
     }

@@ -15,15 +15,16 @@ import java.util.Map;
  */
 public final class MessageGaps {
   /**
-   * Separates a slow peer from a peer that was down or cut off. A gap between messages is not
-   * reported as a delay if it exceeds the election timeout plus the current extra time by this
-   * much.
+   * The margin that distinguishes a slow peer from a peer that was down or cut off. If a gap
+   * between two messages is longer than the election timeout, the current extra time of {@link
+   * Patience} and this margin together, it counts as an outage and is not reported as a delay.
    */
   private static final long OUTAGE_MARGIN = Duration.ofSeconds(1).toNanos();
 
   /**
-   * The time below which a leadership counts as short. If a leader replaces a silent leader, and
-   * then falls silent itself within this time, its silence is reported as a delay.
+   * The duration below which a leadership counts as short. One silent leader may simply have
+   * crashed. But if its successor also falls silent within this time, the machines are probably
+   * slow, so the successor's silence is reported as a delay.
    */
   private static final long SHORT_TERM = Duration.ofSeconds(15).toNanos();
 

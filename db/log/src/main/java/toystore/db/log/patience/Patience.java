@@ -34,8 +34,9 @@ public final class Patience {
   public static final long HARMLESS_DELAY = 100 * MILLI;
 
   /**
-   * The safety factor between an observed delay and the extra time, because the next delay may be
-   * this many times as long. {@link #extraBeforeHalt} applies the same factor once more.
+   * The factor by which an observed delay is multiplied to get the extra time. It allows for the
+   * next delay being longer than the observed delay. {@link #extraBeforeHalt} multiplies the extra
+   * time by this factor again.
    */
   private static final int MARGIN = 3;
 
@@ -140,8 +141,9 @@ public final class Patience {
   }
 
   /**
-   * Returns the time to add to a timeout after which the process halts itself. This is three times
-   * the usual extra time, because a needless halt costs far more than a needless election.
+   * Returns the extra time for those timeouts whose expiry makes the process halt itself. It is
+   * three times the usual extra time, because a needless halt costs far more than a needless
+   * election.
    */
   public Duration extraBeforeHalt() {
     return Duration.ofNanos(MARGIN * extraNanos());

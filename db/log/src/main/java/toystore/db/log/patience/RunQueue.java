@@ -9,9 +9,9 @@ import java.util.function.DoubleSupplier;
  * Supplies the current number of runnable threads per core of this machine. Only Linux provides
  * this number; on other systems the result is 0.
  *
- * <p>The load average reacts too slowly for this purpose. It needs a minute to show that other
- * programs have started. It also stays high from the store's own work after the loss of a leader
- * has stopped that work.
+ * <p>This class does not use the load average, which reacts too slowly. The load average needs a
+ * minute to show that other programs have started. It also falls slowly: when a busy store loses
+ * its leader and becomes idle, the load average still suggests an overloaded machine.
  */
 final class RunQueue implements DoubleSupplier {
   private final Path proc;

@@ -31,8 +31,8 @@ public final class PeriodicTask implements AutoCloseable {
       new InheritableThreadLocal<>();
 
   /**
-   * One run of a task. A step should catch only the failures that it expects, and leave all other
-   * failures to the task.
+   * The work that a task does in one run. A step should catch only the exceptions that it expects.
+   * The {@link PeriodicTask} handles all other exceptions.
    */
   @FunctionalInterface
   public interface Step {
@@ -52,16 +52,17 @@ public final class PeriodicTask implements AutoCloseable {
   }
 
   /**
-   * Creates a task whose thread is never interrupted, not even by {@link #close}. Work that uses H2
-   * needs such a task.
+   * Creates a task whose thread is never interrupted, not even by {@link #close}. Use this kind of
+   * task for work that accesses H2, because such work must not be interrupted.
    */
   public static PeriodicTask named(String name) {
     return new PeriodicTask(name, false);
   }
 
   /**
-   * Creates a task whose thread is interrupted by {@link #close}. If the owner of the task runs the
-   * steps on its own thread instead, the owner may interrupt that thread.
+   * Creates a task whose steps may be interrupted. If {@link #start} has created a thread for the
+   * task, {@link #close} interrupts that thread. If the caller runs the steps on its own thread
+   * with {@link #run}, the caller may interrupt that thread itself.
    */
   public static PeriodicTask interruptible(String name) {
     return new PeriodicTask(name, true);

@@ -42,8 +42,9 @@ public final class ProcessCertificate {
   private static final long CHECK_NANOS = Duration.ofSeconds(1).toNanos();
 
   /**
-   * How long a TLS session can be resumed. A resumed session skips the exchange of certificates.
-   * With the default limit, a peer could still connect for a day after its certificate has expired.
+   * How long a TLS session can be resumed, in seconds. A resumed session does not check the
+   * certificates again. With the JDK's default limit, a peer could therefore still connect for a
+   * day after its certificate has expired.
    */
   public static final int SESSION_SECONDS = 600;
 
@@ -211,6 +212,7 @@ public final class ProcessCertificate {
 
   /**
    * Returns the current version of the files if it has this alias, and otherwise the previous
+   * version. A handshake that began just before the files were reloaded still asks for the previous
    * version.
    */
   public Version withAlias(String alias) {

@@ -66,8 +66,8 @@ public final class CommitStallDetector {
    *
    * @param canCommit whether this member is the leader and enough followers have kept up with its
    *     log. Without these followers no leader could commit anything, so the lack of progress is
-   *     not a stall. False resets the count of checks, because the leader needs some time after the
-   *     followers have returned
+   *     not a stall. If the value is false, the count of checks without progress restarts at 0.
+   *     This gives the leader the full time to commit an entry once the followers are back
    * @return whether the leader is stalled
    */
   public boolean checkStalled(boolean canCommit) {

@@ -16,9 +16,9 @@ import toystore.db.log.threads.PeriodicTask;
  */
 public final class HungDiskDetector implements Closeable {
   /**
-   * The usual value for how long one check waits for the running writes. The disk counts as hung
-   * only after {@link #MAX_CHECKS} failed checks, and even a slow disk syncs in much less time than
-   * that.
+   * The default time for which one check waits for the writes in progress. The disk counts as hung
+   * only after {@link #MAX_CHECKS} consecutive checks have failed. Even a slow disk syncs in much
+   * less time than these checks take together.
    */
   public static final Duration CHECK_TIME = Duration.ofSeconds(1);
 
