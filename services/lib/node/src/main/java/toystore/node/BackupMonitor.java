@@ -10,8 +10,8 @@ import toystore.runtime.cluster.NodeCalls;
 import toystore.runtime.notes.BackupState;
 
 /**
- * Reports the state of the backups that this host has recorded: as metrics to Prometheus, and in
- * answer to calls from other hosts.
+ * Reports the state of the backups, as it is recorded on this host's disk. Prometheus reads the
+ * state as metrics, and other hosts can request it with a call.
  */
 final class BackupMonitor {
   private static final long WAIT_MS = 200;

@@ -9,13 +9,15 @@ import jdk.management.VirtualThreadSchedulerMXBean;
 import toystore.db.log.threads.PeriodicTask;
 
 /**
- * Resolves deadlocks of virtual threads: if no virtual thread can run any more, this class
- * temporarily adds carrier threads to the scheduler.
+ * Resolves deadlocks of virtual threads. A carrier is a platform thread on which the JDK's
+ * scheduler runs virtual threads. If no virtual thread can run any more, this class temporarily
+ * adds carriers to the scheduler.
  *
  * <p>In JDK 25, a virtual thread keeps its carrier while it waits for a class that another thread
- * loads or initialises. The loading thread can itself wait for a lock that is handed to a virtual
- * thread without a carrier (JDK-8369019, JDK-8369238). On two cores, two virtual threads that wait
- * for the class occupy all carriers, and the process stops for ever.
+ * loads or initialises. The loading thread may itself wait for a lock. If the next owner of that
+ * lock is a virtual thread, it needs a free carrier to run and release the lock (JDK-8369019,
+ * JDK-8369238). On two cores, two virtual threads that wait for the class occupy all carriers, and
+ * the process then hangs for ever.
  */
 final class CarrierRescue {
   private static final System.Logger LOG = System.getLogger(CarrierRescue.class.getName());
@@ -24,22 +26,27 @@ final class CarrierRescue {
 
   /**
    * How long a new virtual thread may wait to run before carriers are added. This is longer than a
-   * thread waits for a carrier under peak load, and shorter than the time for which a commit may
-   * stall.
+   * thread waits for a carrier under peak load. It is shorter than the time after which a Raft
+   * leader that commits nothing halts.
    */
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
   /**
-   * The number of carriers that one round adds. It is large, because each queued virtual thread may
-   * also wait for the same class, and so occupy a new carrier.
+   * The number of carriers that one call of {@link #addCarriers} adds. It is large, because each
+   * queued virtual thread that gets a new carrier may also block on the class that is being loaded,
+   * and so occupy that carrier.
    */
   private static final int MORE_CARRIERS = 200;
 
   /**
-   * The maximum number of probes in one round. A probe is an empty virtual thread whose purpose is
-   * to make the scheduler start a carrier. The scheduler starts a carrier only when a new task
-   * finds its queue empty or fills that queue. Each probe is submitted from a new platform thread,
-   * so the probes reach all queues of the scheduler. A few thousand probes fill one queue.
+   * The maximum number of probes that one call of {@link #addCarriers} starts. A probe is a virtual
+   * thread that does nothing, and only serves to make the scheduler start a carrier.
+   *
+   * <p>Raising the parallelism starts no carrier by itself. The scheduler has several task queues,
+   * and starts a carrier only when a task is added to an empty queue or makes a queue full. It
+   * chooses the queue by the thread that submits the task. So each probe is submitted from a new
+   * platform thread, which spreads the probes over all queues. The maximum is high, because it
+   * takes a few thousand probes to fill one queue.
    */
   private static final int MAX_PROBES = 50_000;
 
@@ -54,8 +61,8 @@ final class CarrierRescue {
   }
 
   /**
-   * Starts a virtual thread, and adds carriers if it does not run within the given time. This
-   * method needs no class from a jar, so the deadlock cannot block it.
+   * Starts a virtual thread, and adds carriers if that thread does not run within the given time.
+   * This method loads no class from a jar, so a deadlock in class loading cannot block it.
    */
   static void check(Duration patience) throws InterruptedException {
     CountDownLatch ran = new CountDownLatch(1);
@@ -69,8 +76,9 @@ final class CarrierRescue {
       // Another thread logs the warning, because logging can block on the same class or lock as the
       // virtual threads.
       Thread.ofPlatform().daemon().start(() -> warn(patience));
-      // A new carrier may run a recent probe before the threads that have waited longer. So only an
-      // empty queue shows that there are enough carriers.
+      // Add carriers until no virtual thread is queued. It is not enough that a newly started
+      // virtual thread runs, because a new carrier may run it before the threads that have waited
+      // longer.
       do {
         addCarriers(scheduler);
         Thread.sleep(patience.dividedBy(10));

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 import toystore.internal.message.NodeDetails;
 
 /**
- * The disk space that the files of a replica use. A thread of its own measures it, because a node
- * must be able to report its status even if its disk hangs.
+ * Measures the disk space that the files of a replica use. The measurement runs on a separate
+ * thread, because a node must be able to report its status even if its disk hangs.
  */
 public final class DiskUsage {
   private static final System.Logger LOG = System.getLogger(DiskUsage.class.getName());

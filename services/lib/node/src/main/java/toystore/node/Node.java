@@ -33,8 +33,8 @@ import toystore.settings.Topology;
  */
 public final class Node {
   /**
-   * The logger for the start and the stop of a node. toyctl recognises these entries in the node's
-   * log file by the name of this logger.
+   * The logger for the start and the stop of a node. {@code toyctl} uses the name of this logger to
+   * find the messages about starts and stops in the node's log file.
    */
   static final System.Logger LOG = System.getLogger(Node.class.getName());
 
@@ -105,8 +105,8 @@ public final class Node {
     watchNodeList();
     if (self.role() != Role.FRONTEND) {
       var _ = createPrivate(directory);
-      // The directory is registered before the parts that use its files. It is therefore released
-      // after these parts have been closed.
+      // Register the lock on the directory before the parts that use its files. A stop closes the
+      // parts in reverse order, so it releases the lock only after these parts have been closed.
       onStop("directory", NodeDirectory.claim(directory, config.cluster(), self.name()));
     }
     rehearsalCopy = onStop("understudy", new RehearsalCopy(this));
@@ -247,7 +247,10 @@ public final class Node {
     return certificate;
   }
 
-  /** The backup from which this process creates the files of its node, or null. */
+  /**
+   * The directory of the backup from which this process restores the files of its node, or null if
+   * the process was started without {@code --restore}.
+   */
   public @Nullable Path backup() {
     String directory = arguments.value("--restore");
     return directory == null ? null : Path.of(directory);

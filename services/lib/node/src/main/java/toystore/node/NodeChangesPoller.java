@@ -31,8 +31,9 @@ import toystore.settings.Topology;
 /**
  * Polls the replicas of other hosts for their {@link NodeChanges}, which list the nodes that were
  * added to the store or removed from it. In this way a host learns of changes that happened while
- * it was down or cut off, including its own replacement. The first round asks all these replicas.
- * As long as none of them fails to answer, each later round asks only one random replica.
+ * it was down or cut off, for example that another host has replaced it. The first round of polls
+ * asks all replicas of the other hosts. Each later round asks only one random replica, or all of
+ * them again while any replica fails to answer.
  *
  * <p>A host adopts changes only from a host with the same history. Otherwise, a host that has
  * missed a restore could remove nodes of the restored store.
@@ -148,10 +149,13 @@ final class NodeChangesPoller implements AutoCloseable {
   }
 
   /**
-   * Returns whether the other host has the same history as this host. Compares the ids that
-   * identify the group of one replica on each host. Order replicas are preferred, because the
-   * catalog can be restored without the orders. Returns true if there is nothing to compare, for
-   * example because this host has no Raft log and therefore no history yet.
+   * Returns whether the other host has the same history as this host. This method picks one replica
+   * of the same role on each host. The two replicas have the same history if their Raft groups have
+   * the same id, or began with the same id (see {@link Founding}).
+   *
+   * <p>Order replicas are compared if possible, because a restore of the catalog alone changes only
+   * the id of the catalog's group. Returns true if there is nothing to compare, for example because
+   * this host has no Raft log and therefore no history yet.
    */
   private boolean hasSameHistory(NodeCaller caller, String otherHost)
       throws IOException, InterruptedException {
@@ -174,8 +178,8 @@ final class NodeChangesPoller implements AutoCloseable {
   }
 
   /**
-   * Asks a replica for its changes of the nodes. Returns {@link NodeChanges#NONE} if the replica
-   * does not answer or is still starting.
+   * Asks a replica which nodes were added to the store or removed from it. Returns {@link
+   * NodeChanges#NONE} if the replica does not answer or is still starting.
    */
   private NodeChanges changesOf(NodeCaller caller, Topology.Node source)
       throws InterruptedException {

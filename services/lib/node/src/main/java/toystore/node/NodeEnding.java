@@ -49,8 +49,8 @@ public final class NodeEnding {
   }
 
   /**
-   * Halts this node, because {@code toyctl recover} has recovered the store on another host without
-   * this node's host.
+   * Halts this node, because {@code toyctl recover} has made another host the whole store and has
+   * declared this node's host lost.
    */
   void haltExcludedByRecovery() {
     // Do not stop in an orderly way, because the node would then still complete the sales of
@@ -73,15 +73,16 @@ public final class NodeEnding {
   }
 
   private void leaveSharedProcess() {
-    // Wait until the start is complete. The process continues for its other nodes, so parts that
-    // were created after the stop would keep running.
+    // Wait until this node has finished starting. The process continues for its other nodes, so any
+    // part of this node that was created after the stop would keep running.
     var _ = assembled.join();
     SharedProcess.remove(this);
   }
 
   /**
-   * Ends the process normally, because it has done its task and serves no requests. Never returns;
-   * callers throw the result, so that the compiler knows this.
+   * Ends the process with exit code 0. This is for a process that was started only for one task,
+   * such as a restore, and serves no requests. This method never returns. Callers write {@code
+   * throw exit()}, so that the compiler knows that the code does not continue.
    */
   public IllegalStateException exit() {
     System.exit(0);
@@ -104,8 +105,8 @@ public final class NodeEnding {
   }
 
   /**
-   * Ends this node after a failure. If other nodes run in the same process, this node stops and the
-   * other nodes continue. Otherwise this method is the same as {@link #halt}.
+   * Ends only this node after a failure. If other nodes run in the same process, this node stops
+   * and the other nodes continue. Otherwise this method is the same as {@link #halt}.
    */
   public void haltAlone(String reason) {
     if (!SharedProcess.isActive() || endCopy != null) {
@@ -144,8 +145,8 @@ public final class NodeEnding {
     }
     ProcessExit.yieldToEarlierFailure(EARLIER_FAILURE_TIME);
     output.makeCurrent();
-    // Limit the time for the report. The node must also halt if its disk hangs, and the node's log
-    // file may be on that disk.
+    // Limit the time for logging the failure. The node's log file may be on a disk that hangs, and
+    // the node must halt even then.
     ProcessExit.runWithin(
         MAX_REPORT_TIME,
         () -> {

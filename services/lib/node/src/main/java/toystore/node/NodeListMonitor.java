@@ -20,9 +20,10 @@ import toystore.settings.Topology;
 
 /**
  * Notices when {@code toyctl member} has added nodes to the store or removed some, so that this
- * node can reach the new ones without a restart. The command changes the file {@code cluster.json}
- * or the {@link NodeChanges}. All other settings, and the addresses of the other nodes, stay the
- * same until the next start.
+ * node can reach the new nodes without a restart. That command records its changes in {@code
+ * cluster.json} or in the file of the {@link NodeChanges}, and this class watches both files. Only
+ * the list of nodes is updated. All other settings, and the addresses of nodes that are already in
+ * the list, stay the same until the next start.
  */
 final class NodeListMonitor implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(NodeListMonitor.class.getName());

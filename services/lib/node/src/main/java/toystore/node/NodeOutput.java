@@ -19,8 +19,9 @@ import toystore.settings.LogFileSettings;
  */
 final class NodeOutput {
   /**
-   * The name of the environment variable with the path of the end file. The first or only node of a
-   * process writes the reason for the exit to this file as well as to its log file.
+   * The name of the environment variable that contains the path of the end file. The end file is
+   * the file from which toyctl reads why a process has ended. The first or only node of a process
+   * writes the reason there as well as to its log file.
    */
   private static final String END_FILE = "TOYCTL_END_FILE";
 

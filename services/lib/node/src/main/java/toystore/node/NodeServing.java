@@ -44,8 +44,8 @@ public final class NodeServing {
     RehearsalCopy rehearsalCopy = node.rehearsalCopy();
     PrometheusMeterRegistry metrics = node.metrics();
     if (self.role() == Role.FRONTEND) {
-      // Before serving, ask the other hosts whether 'toyctl recover' has recovered the store
-      // without this host. If so, this front end must not sell, not even briefly.
+      // Before serving, ask the other hosts whether 'toyctl recover' has excluded this host from
+      // the store. If so, this front end must not sell, not even briefly.
       poller.awaitFirstRound();
     } else if (rehearsalCopy != null) {
       rehearsalCopy.addTo(routes);
@@ -53,8 +53,9 @@ public final class NodeServing {
     if (self.role() == Role.ORDER && !node.isCopy()) {
       new BackupMonitor(data).addTo(routes, metrics);
     }
-    // The throwaway copy of a node that warms up the JVM also tracks its requests, because the JIT
-    // compilers must see the same code there as in the real node.
+    // A rehearsal warms up the JVM with simulated sales on a throwaway copy of the node, and pauses
+    // while the real node serves requests. Only the real node needs to track its requests for this.
+    // The copy tracks them too, so that the JIT compilers see the same code in both.
     routes.trackRequestsWith(
         rehearsalCopy == null
             ? new RealRequests(self.role(), System::nanoTime)

@@ -32,8 +32,8 @@ public final class NodeStart {
   private static final Duration CERTIFICATE_CHECK_INTERVAL = Duration.ofMinutes(1);
 
   /**
-   * How long the start waits for the other nodes to report their release. A host that does not
-   * answer delays the start by this time.
+   * How long a starting node waits for the other nodes to report which release of the store they
+   * run. A host that does not answer delays the start by this time.
    */
   private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(2);
 

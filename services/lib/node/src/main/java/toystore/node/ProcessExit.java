@@ -34,8 +34,8 @@ final class ProcessExit {
   private ProcessExit() {}
 
   /**
-   * Writes the reason why the process ends to the log file of the current node, and to the file
-   * that toyctl has prepared for this reason.
+   * Writes the reason why the process ends to the log file of the current node. If toyctl has
+   * prepared a separate file to receive the reason (the end file), writes it there too.
    */
   static void print(String reason) {
     NodeOutput output = NodeOutput.current();
@@ -47,10 +47,13 @@ final class ProcessExit {
   }
 
   /**
-   * Lets the first failure determine the reported reason when several nodes run in one process.
-   * There, the failure of one node can make another node fail. The first caller returns at once,
-   * reports its reason and ends the process. Each later caller blocks for the given time, and then
-   * returns in case the first caller's report hangs.
+   * Blocks if another failure is already ending the process, so that only the first failure is
+   * reported. This matters when several nodes run in one process, where the failure of one node can
+   * make another node fail.
+   *
+   * <p>The first caller returns at once, and then reports its failure and ends the process. Each
+   * later caller blocks for the given time. It then returns, so that it can end the process itself
+   * if the first caller hangs.
    */
   static void yieldToEarlierFailure(Duration limit) {
     if (SharedProcess.isActive() && ENDING.getAndSet(true)) {
@@ -76,15 +79,15 @@ final class ProcessExit {
   }
 
   /**
-   * Runs a report on another thread, and returns when it is complete or the time has passed.
-   * Ignores interrupts, because the process ends afterwards.
+   * Runs a task that reports a failure on another thread, and returns when the task is complete or
+   * the time limit has passed. Ignores interrupts, because the process ends afterwards.
    */
   static void runWithin(Duration limit, Runnable report) {
     Thread reporter = Thread.ofPlatform().daemon().name("halt").unstarted(report);
     try {
       reporter.start();
     } catch (OutOfMemoryError e) {
-      // No thread can be started.
+      // No thread can be started, so run the task on this thread, without a time limit.
       report.run();
       return;
     }
@@ -115,7 +118,7 @@ final class ProcessExit {
     StringBuilder text = new StringBuilder();
     String last = "";
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      // The message of an exception about a file often contains only the path of the file.
+      // The message of an exception about a file often contains only the path, so add the reason.
       String message =
           cause.getMessage() == null || cause instanceof FileSystemException
               ? FailureText.reasonWithPath(cause)

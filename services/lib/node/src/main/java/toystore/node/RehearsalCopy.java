@@ -24,12 +24,13 @@ import toystore.settings.StoreConfig;
  * Runs a second, throwaway copy of a node inside the node's process. The copy takes part in a
  * rehearsal: a simulated sale that makes the JVM compile the code for sales before real buyers come
  * (docs/internals/design/opening.md). The copy has its own ports, files and metrics, and logs
- * nothing. After a fatal failure, only the copy ends, and the process continues.
+ * nothing. After a fatal failure in the copy, only the copy ends, and the process continues.
  *
- * <p>A copy always uses the built-in engine, even if the real node uses Ratis. If a host has one
- * replica of each group, a copy on Ratis would replicate nothing, and so would not warm up the
- * transport and the log appenders of Ratis. It would also share the process-wide hooks into Ratis
- * with the real node, and need a second cache of the Raft log in the heap.
+ * <p>A copy always uses the built-in Raft engine, even if the real node uses Ratis. A rehearsal
+ * involves only the nodes of one host. If that host has only one replica of each group, a copy on
+ * Ratis would have no follower to replicate to, and so would not warm up the transport and the log
+ * appenders of Ratis. It would also share the process-wide hooks into Ratis with the real node, and
+ * need a second cache of the Raft log in the heap.
  */
 public final class RehearsalCopy implements AutoCloseable {
 
@@ -125,8 +126,8 @@ public final class RehearsalCopy implements AutoCloseable {
   }
 
   /**
-   * Starts the copy in the background, or ends it if the duration in the cue is 0. This method is
-   * idempotent.
+   * Carries out a cue, which is a front end's request to begin or end a rehearsal. Starts the copy
+   * in the background, or ends the copy if the duration in the cue is 0. This method is idempotent.
    *
    * @throws ApiException with status 409 if this node cannot take part in the rehearsal now
    */

@@ -16,8 +16,8 @@ import toystore.settings.Role;
  * each other through their ports, each with its own certificate. If one node halts, the whole
  * process ends.
  *
- * <p>The first node takes on the duties that exist once in a process. It limits the heap and
- * reports the metrics of the process, and its log file receives the output of the JVM.
+ * <p>The first node does the work that a process needs only once. It limits the heap and reports
+ * the metrics of the process, and its log file receives the output of the JVM.
  */
 public final class SharedProcess {
   /**

@@ -38,8 +38,8 @@ public final class StandardErrorHandler extends Handler {
       }
       NodeOutput.current().write(text);
     } catch (RuntimeException e) {
-      // Logging must not throw into the code that logs, for example if the message of an exception
-      // cannot be read.
+      // A failure of logging must not reach the caller as an exception. Formatting can fail, for
+      // example, if getMessage() of the logged exception throws.
       reportError(null, e, ErrorManager.FORMAT_FAILURE);
     }
   }

@@ -35,8 +35,9 @@ public final class AccessControl {
   private static final String HELP = "'toyctl token create' creates one";
 
   /**
-   * How long a request waits for the front end to get the current tokens from the order leader.
-   * This is enough for a front end that has just started, or has just found the leader again.
+   * The longest time for which a request waits until the front end has fetched the current access
+   * tokens from the order leader. This is enough for a front end that has just started, or has just
+   * found the leader again.
    */
   private static final Duration TOKEN_WAIT = Duration.ofSeconds(2);
 
@@ -74,7 +75,8 @@ public final class AccessControl {
   }
 
   /**
-   * Whether the client whose request this thread answers has the permission {@link Access#SELL}.
+   * Returns whether the client of the current request has the permission {@link Access#SELL}. Call
+   * this on the thread that handles the request.
    */
   public static boolean maySell(ServerRequest request) {
     IdentifiedClient client = IdentifiedClient.current();

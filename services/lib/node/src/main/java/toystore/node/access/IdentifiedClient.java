@@ -5,12 +5,12 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that has identified itself.
+ * A client that has identified itself with a certificate or an access token.
  *
  * @param name the name in its certificate, or the name of its access token
- * @param access what its role allows
- * @param permitted whether the client may still do what it has requested; false after its access
- *     token was revoked
+ * @param access the permissions of its role
+ * @param permitted checks again whether the client is still authorised; returns false after its
+ *     access token was revoked
  */
 public record IdentifiedClient(String name, Set<Access> access, BooleanSupplier permitted) {
   /** The client whose request a thread answers. */

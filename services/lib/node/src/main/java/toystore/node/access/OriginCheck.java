@@ -10,9 +10,10 @@ import java.util.Set;
 import toystore.internal.http.ApiException;
 
 /**
- * Prevents cross-site request forgery. Refuses requests that a page of another web site sends
- * through the browser of a user who may operate the store. A browser sends such a request without a
- * preflight request, and adds the password that the user has entered for the store.
+ * Prevents cross-site request forgery. In that attack, a page of another web site makes the browser
+ * of a signed-in user send a request to the store. The browser sends the request without a CORS
+ * preflight, and adds the password that the user has entered for the store. This class refuses
+ * these requests.
  */
 final class OriginCheck {
   /**

@@ -29,13 +29,13 @@ import toystore.settings.SecuritySettings;
 import toystore.settings.Topology;
 
 /**
- * The Unix socket at which a front end serves, without TLS, a reverse proxy on the same host. A
- * loopback port would not be safe: while the store is down, any local user could listen on that
- * port and read the tokens that the proxy passes on.
+ * The Unix socket through which a reverse proxy on the same host connects to a front end, without
+ * TLS. A loopback port would not be safe: while the store is down, any local user could listen on
+ * that port and read the tokens that the proxy passes on.
  *
- * <p>The kernel reports the user who has opened each connection, and the front end serves only the
- * user of the proxy. File permissions cannot enforce this, because a node is not allowed to change
- * the owner or the Unix group of the socket file to that of the proxy.
+ * <p>The kernel reports which Unix user has opened each connection, and the front end serves only
+ * the user under which the proxy runs. File permissions cannot enforce this, because a node is not
+ * allowed to change the owner or the Unix group of the socket file to that of the proxy.
  */
 public final class ProxySocket {
   private static final System.Logger LOG = System.getLogger(ProxySocket.class.getName());
@@ -49,7 +49,10 @@ public final class ProxySocket {
     this.security = security;
   }
 
-  /** Returns null if the node has no such socket. */
+  /**
+   * Returns the proxy socket of a node, or null if the node is not a front end or the settings
+   * enable no proxy sockets.
+   */
   public static @Nullable ProxySocket of(SecuritySettings security, Topology.Node node) {
     return node.role() == Role.FRONTEND && security.hasProxySockets()
         ? new ProxySocket(security.proxySocket(node.name()), security)
@@ -70,8 +73,8 @@ public final class ProxySocket {
   public void prepare() {
     try {
       Path directory = security.socketDirectory().create();
-      // Check this here, because Helidon would only log the reason why it cannot listen, and not
-      // throw an exception.
+      // Check for write access here. If Helidon cannot create the socket, it only logs the reason
+      // and throws no exception.
       directory.getFileSystem().provider().checkAccess(directory, AccessMode.WRITE);
       deleteLeftover();
     } catch (IOException e) {
@@ -114,8 +117,8 @@ public final class ProxySocket {
   }
 
   /**
-   * Returns the socket options for the listener. With these options, the listener closes each
-   * connection of a user other than the proxy's, without reading from it.
+   * Returns the socket options for the listener. With these options, the listener closes a new
+   * connection unread unless it comes from the Unix user under which the proxy runs.
    */
   public SocketOptions options() {
     return new AcceptHook(SocketOptions.create(), this::requireProxy);
@@ -143,9 +146,9 @@ public final class ProxySocket {
   }
 
   /**
-   * Returns whether the setting {@code security.proxy-user} is the numeric id of this user. The
-   * principal of a user with a name does not reveal the id, so this method looks up the principal
-   * for the setting and compares the two principals.
+   * Returns whether the setting {@code security.proxy-user} is the numeric id of the given user. If
+   * a user has a name, its {@link UserPrincipal} does not reveal the id. So this method looks up
+   * the principal for the value of the setting, and compares the two principals.
    */
   private boolean isProxyById(UserPrincipal user) {
     try {

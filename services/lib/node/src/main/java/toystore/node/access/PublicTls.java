@@ -20,9 +20,10 @@ import toystore.internal.text.FailureText;
 import toystore.node.overload.PacedEngine;
 
 /**
- * The TLS context of a listener to which thousands of clients connect at once. It uses Conscrypt,
- * in which a handshake takes a sixth of the time that the JDK's TLS needs before the JVM has
- * compiled its code. This context works only for the server side of a connection.
+ * The TLS context of a listener to which thousands of clients connect at once. It uses the native
+ * TLS library Conscrypt. In a JVM that has not warmed up yet, a handshake with Conscrypt takes a
+ * sixth of the time that the JDK's TLS needs. This context works only for the server side of a
+ * connection.
  *
  * <p>If Conscrypt cannot be loaded, the front end logs a warning and uses the JDK's TLS. A client
  * can resume a TLS session at the same front end for at most ten minutes, regardless of the

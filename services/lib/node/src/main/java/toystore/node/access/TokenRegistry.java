@@ -105,8 +105,8 @@ public final class TokenRegistry {
   }
 
   /**
-   * Applies the order leader's answer to a poll, and renews the period in which the tokens are
-   * current.
+   * Applies the order leader's answer to a poll. The front end may then rely on its tokens for
+   * {@link TokenMessages#LEASE}, counted from the time at which the poll was sent.
    *
    * @param sentNanos when the poll was sent
    */
@@ -134,10 +134,13 @@ public final class TokenRegistry {
   }
 
   /**
-   * Rebuilds the map of accepted tokens. After the takeover, a revocation in this host's files
-   * takes effect at once, even before it is in the Raft log. A new token in these files is accepted
-   * only when the order leader reports it. The Raft log remembers the id of each change, so a
-   * repeated change cannot bring back a token that was revoked later.
+   * Rebuilds the map of accepted tokens. Before the takeover, these are the tokens of this host's
+   * token file. After it, they are the tokens that the order leader has reported.
+   *
+   * <p>After the takeover, toyctl can still record changes of tokens in this host's files. A
+   * revocation there takes effect at once, even before it is in the Raft log. A new token there is
+   * accepted only when the order leader reports it. The leader recognises a change that is sent
+   * twice by its id, so a repeated change cannot bring back a token that was revoked later.
    */
   private void publish() {
     Map<String, AccessToken> tokens = new HashMap<>();

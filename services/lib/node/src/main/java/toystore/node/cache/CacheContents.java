@@ -22,7 +22,10 @@ final class CacheContents {
 
   volatile long leaseEndsNanos;
 
-  /** The catalog that granted the first lease, or null if no lease has been granted yet. */
+  /**
+   * The id of the catalog process that granted the first lease, or null if no lease has been
+   * granted yet.
+   */
   volatile @Nullable UUID catalog;
 
   CacheContents(UUID id, ConcurrentMap<String, ShortProduct.Versioned> entries) {
@@ -30,7 +33,7 @@ final class CacheContents {
     this.entries = entries;
   }
 
-  /** Creates a copy, for tests that explore several continuations of one state. */
+  /** Creates a copy, so that a test can try different next steps from the same state. */
   CacheContents(CacheContents other, ConcurrentMap<String, ShortProduct.Versioned> entries) {
     this(other.id, entries);
     entries.putAll(other.entries);

@@ -41,8 +41,9 @@ import toystore.internal.message.CacheLeaseMessages;
  */
 public class CacheSessions {
   /**
-   * The number of ended sessions whose ids are remembered. That is enough because a renewal request
-   * is in transit for seconds at most.
+   * The number of ended sessions whose ids are remembered, so that a delayed renewal cannot begin
+   * one of them again. Older ids can be forgotten, because a renewal is in transit for seconds at
+   * most.
    */
   private static final int MAX_ENDED = 10_000;
 
@@ -74,7 +75,7 @@ public class CacheSessions {
     this.closedNanos = ticker.read();
   }
 
-  /** Creates a copy, for tests that explore several continuations of one state. */
+  /** Creates a copy, so that a test can try different next steps from the same state. */
   CacheSessions(CacheSessions other) {
     this.catalogId = other.catalogId;
     this.ticker = other.ticker;
@@ -86,10 +87,13 @@ public class CacheSessions {
   }
 
   /**
-   * Ends all sessions and lets none begin, because this catalog has started or stopped leading.
-   * Front ends learn from their next renewal that their session has ended. A catalog that was just
-   * deposed might still have to answer purchases. So each change still waits until every session
-   * has acknowledged the invalidation or its lease has expired.
+   * Ends all sessions, and refuses new sessions until {@link #open} is called. Call this when this
+   * catalog starts or stops leading. Front ends learn from their next renewal that their session
+   * has ended.
+   *
+   * <p>The ended sessions still receive invalidations, because a catalog that has just lost its
+   * leadership may still have to answer pending purchases. Each change of a product waits until
+   * every session has acknowledged the invalidation or its lease has expired.
    */
   public synchronized void close() {
     open = false;
@@ -98,9 +102,10 @@ public class CacheSessions {
   }
 
   /**
-   * How long a new leader must still wait before it publishes products. The wait ends one full
-   * lease after the last {@link #close}. Until then, caches can contain products that an earlier
-   * leader published and that are older than the state of this leader.
+   * Returns how long a new leader must still wait before it publishes products, that is, before it
+   * lets readers see them. The wait ends one full lease after the last {@link #close}. Until then,
+   * caches may still have a lease from an earlier leader, and show older states of products than
+   * this leader has.
    */
   public synchronized Duration untilOpen() {
     return Duration.ofNanos(closedNanos + lease.toNanos() - ticker.read());
@@ -138,11 +143,12 @@ public class CacheSessions {
    * than one lease.
    *
    * <p>Call this only if this catalog has confirmed that it leads. A deposed catalog must not
-   * extend a lease, even before it learns that it is deposed: its successor waits for one lease
-   * only, counted from the time at which the successor began to lead.
+   * extend a lease, even before it learns that it is deposed. The reason is that a new leader waits
+   * for only one lease time after it began to lead, and then assumes that all earlier leases have
+   * expired.
    *
-   * @param confirmationAge an upper bound of the time between the beginning of that confirmation
-   *     and the arrival of the request. The granted lease is shorter by this time
+   * @param confirmationAge how long, at most, before the arrival of the request this catalog began
+   *     to confirm that it leads. The granted lease is shorter by this time
    */
   public synchronized CacheLeaseMessages.Grant renew(
       CacheLeaseMessages.Renewal renewal, Duration confirmationAge) {
@@ -158,8 +164,9 @@ public class CacheSessions {
       return grant(length, true);
     }
     if (renewal.catalog() != null && !renewal.catalog().equals(catalogId)) {
-      // Another catalog process granted the first lease of this session. The session also began
-      // here, because a delayed copy of its first request reached this catalog.
+      // End the session, because another catalog process granted its first lease. This catalog has
+      // an entry for the session only because a delayed copy of the session's first request arrived
+      // here.
       session.ended = true;
     }
     if (session.ended || session.hasExpired(now)) {

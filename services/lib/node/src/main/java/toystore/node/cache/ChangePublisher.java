@@ -63,7 +63,7 @@ public final class ChangePublisher implements AutoCloseable {
             metrics,
             "toystore.invalidation.round.seconds",
             "Time until all caches have removed the products that changed.");
-    // There is only one lane (sending thread), so only one round runs at a time: changes that are
+    // The batcher has only one sending thread, so only one round runs at a time. Changes that are
     // announced during a round form the next round.
     this.batches = new Batcher<>("publish", sizes.maxSize(), sizes.maxQueued(), 1, this::runRound);
   }
@@ -156,9 +156,9 @@ public final class ChangePublisher implements AutoCloseable {
   }
 
   /**
-   * Announces that these products might change (step 1). From now on, answers to caches say that
-   * these products must not be cached. Before the change is published, the caches must be
-   * {@linkplain Announcement#invalidate invalidated}.
+   * Announces that these products might change (step 1). Until the change ends, a front end that
+   * reads one of these products is told not to cache it. Before the change is published, the caches
+   * must be {@linkplain Announcement#invalidate invalidated}.
    */
   public Announcement announce(Collection<String> names) {
     return new Announcement(names);
@@ -182,9 +182,9 @@ public final class ChangePublisher implements AutoCloseable {
   }
 
   /**
-   * Keeps the connection to each front end with a cache open; call this every few seconds. When a
-   * sale opens, a new connection would queue behind those of the buyers for longer than a lease
-   * lasts.
+   * Keeps the catalog's connection to each front end with a cache open; call this every few
+   * seconds. When a sale opens, a new connection would queue behind the buyers' connections at the
+   * front end. An invalidation would then be delayed for longer than a lease lasts.
    */
   public void keepConnections() {
     sender.keepConnections();

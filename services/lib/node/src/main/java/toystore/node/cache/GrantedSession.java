@@ -25,7 +25,7 @@ final class GrantedSession {
     this.expiresNanos = expiresNanos;
   }
 
-  /** Creates a copy, for tests that explore several continuations of one state. */
+  /** Creates a copy, so that a test can try different next steps from the same state. */
   GrantedSession(GrantedSession other) {
     this(other.url, other.expiresNanos);
     unacknowledgedSinceNanos = other.unacknowledgedSinceNanos;

@@ -18,9 +18,9 @@ class InvalidationRound {
   private final List<PendingChange> changes;
 
   /**
-   * Begins a round for changes that were announced before. A session that begins after this call
-   * receives no invalidation for these changes. Such a session needs none, because it must not
-   * cache the changed products until the changes end.
+   * Begins a round for pending changes. A session that begins after this call receives no
+   * invalidation for these changes. It needs no invalidation, because the catalog lets no front end
+   * cache a product while a change of that product is pending.
    */
   InvalidationRound(CacheSessions sessions, List<PendingChange> changes) {
     this.sessions = sessions;
@@ -28,7 +28,7 @@ class InvalidationRound {
     sessions.beginInvalidation().forEach(r -> awaited.put(r.session(), r));
   }
 
-  /** Creates a copy, for tests that explore several continuations of one state. */
+  /** Creates a copy, so that a test can try different next steps from the same state. */
   InvalidationRound(InvalidationRound other, CacheSessions sessions, List<PendingChange> changes) {
     this.sessions = sessions;
     this.changes = List.copyOf(changes);

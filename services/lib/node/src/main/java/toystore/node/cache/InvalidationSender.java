@@ -20,8 +20,9 @@ import toystore.runtime.call.SilentNodePolicy;
 import toystore.runtime.cluster.NodeCalls;
 
 /**
- * Sends the invalidations of a round to the sessions, and retries each invalidation that failed. A
- * session is one front end's unbroken series of leases on its cache.
+ * Sends the invalidations of an {@link InvalidationRound} from the catalog to all sessions, and
+ * retries each invalidation that failed. A session is one front end's unbroken series of leases on
+ * its cache.
  */
 record InvalidationSender(NodeCaller caller, CacheSessions sessions) {
   private static final System.Logger LOG = System.getLogger(InvalidationSender.class.getName());
@@ -33,9 +34,11 @@ record InvalidationSender(NodeCaller caller, CacheSessions sessions) {
 
   /**
    * Sends the invalidation of this round to each session that must acknowledge it. Returns when
-   * each session has acknowledged the invalidation or lost its lease. Each response is processed
-   * when it arrives. Otherwise, if one front end hangs, the acknowledgements of the others would
-   * count as late too.
+   * each session has acknowledged the invalidation or lost its lease.
+   *
+   * <p>Each response is processed as soon as it arrives, because the catalog does not renew the
+   * lease of a session that is slow to acknowledge. If this method waited for all responses first,
+   * one front end that hangs would make all other front ends look slow too.
    */
   void run(InvalidationRound round) throws InterruptedException {
     List<String> names = List.copyOf(round.names());
@@ -144,8 +147,8 @@ record InvalidationSender(NodeCaller caller, CacheSessions sessions) {
   }
 
   /**
-   * The time limit of a call is the remaining lease, because a change waits for the response only
-   * until the lease expires.
+   * Returns the timeout for sending an invalidation to a session, which is the session's remaining
+   * lease. After the lease has expired, the catalog does not need the response.
    */
   private Duration timeout(CacheSessions.Recipient recipient) {
     return longer(sessions.remainingLease(recipient.session()), SHORTEST_TIMEOUT);

@@ -12,9 +12,9 @@ import toystore.internal.time.Deadline;
 import toystore.node.rpc.LeaderClient;
 
 /**
- * Renews the lease of a product cache after each third of the lease time. The numbers of lease
- * steps in this class refer to the list in {@link CacheSessions}; a renewal consists of steps 1 and
- * 3.
+ * Renews the lease of a front end's product cache after each third of the lease time. {@link
+ * CacheSessions} lists the numbered steps of the lease protocol. This class performs the front
+ * end's steps: 1 and 3 to renew the lease, and 5 to return it.
  */
 public final class LeaseRenewer implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(LeaseRenewer.class.getName());
@@ -32,8 +32,9 @@ public final class LeaseRenewer implements AutoCloseable {
   private final PeriodicTask timer = PeriodicTask.named("lease");
 
   /**
-   * When the next renewal is due. The interval is measured from the time at which the last request
-   * was sent, as the lease is. A slow answer therefore causes no gap between two leases.
+   * When the next renewal is due. Both the interval between renewals and the lease itself are
+   * counted from the time at which the last request was sent. A slow answer therefore causes no gap
+   * between two leases.
    */
   private Deadline nextRenewal = Deadline.in(Duration.ZERO);
 
@@ -69,8 +70,8 @@ public final class LeaseRenewer implements AutoCloseable {
   private void renew() {
     nextRenewal = Deadline.in(lease.dividedBy(3));
     try {
-      // The cache reads the clock before the first attempt. If the call is repeated, the lease ends
-      // earlier here than necessary, but never too late.
+      // The cache counts the new lease from now, before the first attempt of the call. If the call
+      // needs retries, the lease ends earlier at this front end than necessary, but never too late.
       ProductCache.PendingRenewal renewal = cache.beginRenewal(url);
       // The call waits for a whole lease time, after which the answer would be useless. A shorter
       // timeout would close the connection, and the next call would need a new handshake, which is
@@ -93,8 +94,9 @@ public final class LeaseRenewer implements AutoCloseable {
   }
 
   /**
-   * Drops the cache and returns its lease (lease step 5). Otherwise, purchases at other front ends
-   * would wait until the lease has expired.
+   * Drops the cache and returns its lease (lease step 5). Otherwise, the catalog would wait for
+   * this cache to acknowledge invalidations, and would delay purchases at other front ends until
+   * the lease has expired.
    */
   @Override
   public void close() {

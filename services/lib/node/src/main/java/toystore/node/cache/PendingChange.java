@@ -34,7 +34,7 @@ class PendingChange {
     this.stage = published.beginChange(this.names) ? Stage.ANNOUNCED : Stage.INVALIDATED;
   }
 
-  /** Creates a copy, for tests that explore several continuations of one state. */
+  /** Creates a copy, so that a test can try different next steps from the same state. */
   PendingChange(PendingChange other, PublishedProducts published) {
     this.published = published;
     this.names = other.names;

@@ -47,7 +47,10 @@ public class ProductCache {
    */
   public record Miss(UUID session, boolean leased, String name, long invalidations) {}
 
-  /** A renewal in progress, and the time on the clock just before it was sent. */
+  /**
+   * A request to renew the lease that has no answer yet, and the time on the monotonic clock just
+   * before it was sent.
+   */
   public record PendingRenewal(long nanos, CacheLeaseMessages.Renewal message) {}
 
   private final Duration driftAllowance;
@@ -114,7 +117,7 @@ public class ProductCache {
     this.session = newSession();
   }
 
-  /** Creates a copy, for tests that explore several continuations of one state. */
+  /** Creates a copy, so that a test can try different next steps from the same state. */
   ProductCache(ProductCache other, Supplier<UUID> ids) {
     this.driftAllowance = other.driftAllowance;
     this.ticker = other.ticker;
@@ -167,7 +170,8 @@ public class ProductCache {
         || !isLeaseValid(current, ticker.read())) {
       return;
     }
-    // Atomic with respect to an invalidation of the same product.
+    // Check and store inside compute(), so that no invalidation of this product can run between the
+    // two steps.
     current.invalidations.compute(
         miss.name(),
         (name, count) -> {
@@ -215,7 +219,8 @@ public class ProductCache {
   }
 
   /**
-   * Processes a grant (lease step 3). If the session has ended, drops the cache and returns false.
+   * Processes the catalog's answer to a renewal (lease step 3). If the session has ended, drops the
+   * cache and returns false.
    */
   public boolean processGrant(PendingRenewal renewal, CacheLeaseMessages.Grant grant) {
     CacheContents current = session;
@@ -243,7 +248,10 @@ public class ProductCache {
     session = newSession();
   }
 
-  /** The state of this cache, for people who observe the front end. */
+  /**
+   * Returns the size, the lease state and the counters of this cache, for the status of the front
+   * end.
+   */
   public NodeDetails.Cache describe(long maxSize) {
     return new NodeDetails.Cache(
         session.entries.size(),

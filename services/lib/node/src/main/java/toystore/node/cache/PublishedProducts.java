@@ -19,8 +19,10 @@ import toystore.internal.text.Spelling;
  */
 class PublishedProducts {
   /**
-   * If there are more products than this, the answer for an unknown name suggests no similar name.
-   * The search takes about 50 ns for each product, and many clients can request unknown names.
+   * The largest number of products among which a similar name is searched. When a client asks for
+   * an unknown product, the answer suggests a similar name, unless there are more products than
+   * this. The search takes about 50 ns for each product, and many clients can request unknown
+   * names.
    */
   private static final int MAX_SEARCHED = 10_000;
 
@@ -30,14 +32,15 @@ class PublishedProducts {
   final Map<String, Integer> pendingChanges = new HashMap<>();
 
   /**
-   * The products that a front end was allowed to cache after their last invalidation. No cache
-   * contains any other product. The lock of this object guards this set and the pending changes.
+   * The names of the products that a cache may contain: since the product's last invalidation, a
+   * front end has read it with permission to cache it. No cache contains any other product. The
+   * lock of this object guards this set and the pending changes.
    */
   final Set<String> perhapsCached = new HashSet<>();
 
   PublishedProducts() {}
 
-  /** Creates a copy, for tests that explore several continuations of one state. */
+  /** Creates a copy, so that a test can try different next steps from the same state. */
   PublishedProducts(PublishedProducts other) {
     published.putAll(other.published);
     pendingChanges.putAll(other.pendingChanges);
@@ -89,10 +92,11 @@ class PublishedProducts {
   }
 
   /**
-   * Whether a front end may cache the product. While a change of the product is pending, the front
-   * end must not cache the product: the front end might already have processed the invalidation, or
-   * its session might have begun too late to receive one. No further invalidation would remove the
-   * product from the cache.
+   * Returns whether a front end may cache the product, which is false while a change of the product
+   * is pending. A state that was cached during the change could stay in the cache after it. The
+   * front end might already have processed the change's invalidation, or might have got its first
+   * lease only after the invalidation was sent. In both cases, no further invalidation would remove
+   * the old state.
    */
   synchronized boolean cacheable(String name) {
     return !pendingChanges.containsKey(name);

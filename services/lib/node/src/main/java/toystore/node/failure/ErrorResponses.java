@@ -90,9 +90,10 @@ public final class ErrorResponses {
   }
 
   /**
-   * Returns whether an interrupt caused this error. Helidon interrupts the requests that still run
-   * at the end of a stop. It can also interrupt a request that arrives just when it closes an idle
-   * connection. These requests get status 503, because clients would not retry after status 500.
+   * Returns whether an interrupt caused this error. When a node stops, Helidon interrupts the
+   * requests that are still running after a grace period. Helidon can also interrupt a request that
+   * arrives just as it closes an idle connection. Interrupted requests get status 503, because
+   * clients would not retry after status 500.
    */
   private static boolean isInterrupt(@Nullable Throwable error) {
     return switch (error) {

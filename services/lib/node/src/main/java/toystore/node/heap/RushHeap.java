@@ -29,8 +29,8 @@ public final class RushHeap {
   }
 
   /**
-   * Starts a limit that keeps the heap small, except while the given {@link Entrance} reports a
-   * rush.
+   * Starts a {@link HeapGrowthLimit}, which keeps the heap small. While the given {@link Entrance}
+   * reports a rush, the limit is suspended and the heap is enlarged.
    */
   public static HeapGrowthLimit limitWith(Entrance entrance) {
     boolean serial = HeapGrowthLimit.hasSerialCollector();

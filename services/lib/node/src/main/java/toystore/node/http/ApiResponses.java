@@ -117,8 +117,8 @@ public final class ApiResponses {
     byte[] body =
         ErrorResponses.withRefusal(
             ErrorFormat.encode(problem, error, request.headers(), response.headers()), error);
-    // Only the refusal of a sale needs a reservation, because it can list every line of a basket.
-    // Any other error is about as long as its request.
+    // Reserve memory only for the refusal of a sale, whose body can list every line of a basket.
+    // The body of any other error is about as long as its request.
     int reserved = error instanceof ApiException e && e.refusal() != null ? body.length : 0;
     if (!MemoryBudget.SENDING.tryReserve(reserved)) {
       sendProblem(request, response, new ApiProblem(503, NO_MEMORY));

@@ -17,7 +17,10 @@ public enum CacheStatus {
    * the full view.
    */
   BYPASS("fwd=bypass", "cache not used"),
-  /** The catalog is down, and {@code cache.serve-stale} allows the last known state. */
+  /**
+   * The catalog is down, and the setting {@code cache.serve-stale} has allowed the front end to
+   * answer with the last known state of the product.
+   */
   STALE("hit; detail=stale", "stale cache hit");
 
   @SuppressWarnings("ImmutableEnumChecker") // A cached header never changes.

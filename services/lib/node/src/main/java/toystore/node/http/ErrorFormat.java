@@ -16,8 +16,9 @@ import toystore.internal.id.RequestIds;
 import toystore.node.failure.UnknownOutcome;
 
 /**
- * The format of error responses. Clients that name {@code application/problem+json} in their {@code
- * Accept} header get this format (RFC 9457). All others get {@link ApiProblem.Body}.
+ * Chooses the format of error responses, and encodes them. A client that lists {@code
+ * application/problem+json} in its {@code Accept} header gets the format of RFC 9457. All other
+ * clients get an {@link ApiProblem.Body}.
  */
 final class ErrorFormat {
   static final HeaderName ID = HeaderNames.create(ApiPaths.REQUEST_ID);
@@ -30,9 +31,9 @@ final class ErrorFormat {
   private ErrorFormat() {}
 
   /**
-   * Echoes the id of a request in the headers of its response if the client has sent an id. A
-   * successful request without an id gets none, because no entry in the node's log file refers to
-   * that id.
+   * Echoes the id of a request in the headers of its response if the client has sent an id. If the
+   * client has sent no id, a successful response has no id either. A generated id would be useless
+   * there, because no entry in the node's log file would contain it.
    */
   static void repeatId(Headers request, ServerResponseHeaders response) {
     if (request.contains(ID)) {

@@ -43,7 +43,8 @@ record HttpMetrics(MeterRegistry registry) {
     }
     return (request, response) -> {
       long begun = System.nanoTime();
-      // Helidon also calls this listener after an error, whose response another handler sends.
+      // Failed requests are measured too: Helidon also runs this callback when the error handler
+      // has sent the response.
       response.whenSent(() -> {
         duration.record(System.nanoTime() - begun, NANOSECONDS);
         responses[Math.clamp(response.status().code() / 100, FIRST_CLASS, LAST_CLASS)].increment();

@@ -227,7 +227,10 @@ public final class NodeRoutes {
     return serve(call, (request, _) -> handler.answer(request));
   }
 
-  /** See {@link CallServer#serveAsMember}. */
+  /**
+   * Enables the features that a member of a Raft group needs: the check that rejects outdated
+   * messages, and the calls that only the leader may answer (see {@link CallServer#serveAsMember}).
+   */
   public NodeRoutes serveAsMember(StampGuard stamps, CallServer.Leadership member) {
     calls.serveAsMember(stamps, member);
     return this;
@@ -325,9 +328,11 @@ public final class NodeRoutes {
 
   /**
    * Wraps the handler of a write, so that an interrupt closes the connection without a response.
-   * The interrupted write can still be on its way to a leader. A client allows for this only when
-   * it gets no response. Only then does it treat the outcome as uncertain if another front end
-   * refuses its retry.
+   * The interrupted write may already be on its way to a leader, and may still take effect.
+   *
+   * <p>An error response would mislead the client. If the client retried at another front end and
+   * was refused there, it would take that refusal as final. If its first attempt got no response at
+   * all, the client reports the outcome as unknown instead.
    */
   private static Handler unansweredIfInterrupted(Handler handler) {
     return (request, response) -> {
@@ -340,7 +345,10 @@ public final class NodeRoutes {
     };
   }
 
-  /** Calls a handler that changes data only if the conditions of the request are met. */
+  /**
+   * Wraps the handler of a write, so that it runs only if the request's preconditions, such as
+   * {@code If-Match}, are met.
+   */
   private static Handler conditional(Handler handler) {
     return (request, response) -> {
       if (Conditions.areMet(request, response, null)) {
@@ -379,8 +387,8 @@ public final class NodeRoutes {
       holdBack(ConnectionState.current().refuse());
     }
     if (problem.code() == 401) {
-      // Helidon writes each value as a header line of its own. This matters, because Chromium
-      // ignores a line with two challenges.
+      // Pass the two challenges as separate values, so that Helidon writes two header lines.
+      // Chromium ignores a line that contains two challenges.
       response.header(HeaderNames.WWW_AUTHENTICATE, "Basic realm=\"toystore\"", "Bearer");
     }
     if (errorAnswer.send(request, response, problem)) {

@@ -60,8 +60,9 @@ public final class NodeServer implements AutoCloseable {
   private static final Duration TEMPORARY_GRACE = Duration.ofMillis(100);
 
   /**
-   * The maximum time for which a connection waits for its client. Other nodes close their idle
-   * connections earlier, after one minute.
+   * The maximum time for which a connection may wait for its client to send or receive data before
+   * this node closes it. If the client is another node, that node closes an idle connection first,
+   * after one minute.
    */
   private static final Duration MAX_IDLE = Duration.ofMinutes(2);
 
@@ -216,9 +217,9 @@ public final class NodeServer implements AutoCloseable {
   }
 
   /**
-   * Starts only the API listener, for a node that cannot serve yet. Only processes with a
-   * certificate can connect if the store encrypts its connections. Each connection ends after one
-   * response, because another listener soon replaces this one.
+   * Starts only the API listener, as a placeholder while a node is not ready to serve. If the store
+   * encrypts its connections, only processes with a certificate can connect. Each connection ends
+   * after one response, because the node's regular listener soon replaces this one.
    *
    * @param handler answers all requests
    * @throws StartRefusedException if the port is in use

@@ -30,8 +30,9 @@ final class ObserveRoutes {
   }
 
   /**
-   * Adds the routes for metrics and health to the given routes, which are specific to the node's
-   * role, and returns them.
+   * Adds the routes for metrics and health to {@code own}, and returns {@code own}.
+   *
+   * @param own the routes of the observe listener that only nodes of this role have
    */
   static NodeRoutes of(
       NodeRoutes own, PrometheusMeterRegistry metrics, Supplier<NodeStatus> status) {

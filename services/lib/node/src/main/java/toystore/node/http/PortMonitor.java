@@ -40,8 +40,9 @@ public final class PortMonitor implements AutoCloseable {
   private final Thread thread;
 
   /**
-   * The socket for the next check. The socket is opened in advance, because a listener can close at
-   * a time when the process has no free file descriptor. Only the monitor's thread uses this field.
+   * The socket for the next check. It is opened in advance, because the check must also work when
+   * the process has run out of file descriptors, which is one cause of a closed listener. Only the
+   * monitor's thread uses this field.
    */
   private @Nullable SocketChannel reserve;
 

@@ -27,15 +27,15 @@ import toystore.settings.Role;
 public final class RealRequests implements Filter {
   /**
    * How long {@link #arePresent} stays true after a request has ended. This is longer than the
-   * interval at which a rehearsal checks, so that the rehearsal misses no request.
+   * interval at which a rehearsal polls for real requests, so that the rehearsal misses no request.
    */
   static final Duration ACTIVE_AFTER_REQUEST = Duration.ofMillis(250);
 
   static final Set<String> STATUS_PATHS = Set.of(ApiPaths.STATUS, ApiPaths.CLUSTER);
 
   /**
-   * The paths of a replica that are read to make backups and archives and to compare data. These
-   * are the only reads that are tracked at a replica, because all other reads come from other
+   * The paths at which toyctl reads from a replica to make backups and archives and to compare
+   * data. A replica tracks reads only at these paths, because all its other reads come from other
    * nodes.
    */
   private static final Set<String> OPERATOR_READ_PATHS =

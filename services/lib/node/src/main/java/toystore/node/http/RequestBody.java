@@ -35,8 +35,8 @@ public final class RequestBody {
       return new byte[0];
     }
     try {
-      // Nothing closes the stream, because close() would wait for further bytes of a body that is
-      // too long. Helidon discards these bytes after the response.
+      // Leave the stream open. If the body is too long, close() would wait for the rest of it.
+      // Helidon discards the unread bytes after the response.
       InputStream in = request.content().inputStream();
       // Ask for at most one byte more than the declared length, because the stream allocates as
       // many bytes as it is asked for.

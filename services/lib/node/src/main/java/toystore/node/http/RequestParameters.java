@@ -44,8 +44,9 @@ public final class RequestParameters {
   }
 
   /**
-   * Parses the query parameter {@code newest}: a listing contains only this number of newest rows.
-   * Returns 0 if the parameter is absent. The parameter excludes {@code after} and {@code limit}.
+   * Parses the query parameter {@code newest}, which limits a listing to the given number of newest
+   * rows. Returns 0 if the parameter is absent. The parameter cannot be combined with {@code after}
+   * or {@code limit}.
    */
   public static int newest(ServerRequest request, int max) {
     if (!request.query().contains("newest")) {

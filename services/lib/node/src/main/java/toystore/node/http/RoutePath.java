@@ -29,7 +29,10 @@ import org.jspecify.annotations.Nullable;
 final class RoutePath implements PathMatcher {
   private static final Pattern PARAMETER = Pattern.compile("\\{(\\w+)}([^{]*)");
 
-  /** A parameter, and the path of the route from there to the next parameter or the end. */
+  /**
+   * The name of a parameter, and the literal text that comes after it in the route, up to the next
+   * parameter or the end.
+   */
   private record Parameter(String name, String suffix) {}
 
   /** The path of the route up to its first parameter. */

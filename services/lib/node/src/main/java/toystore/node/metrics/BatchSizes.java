@@ -3,7 +3,10 @@ package toystore.node.metrics;
 import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.MeterRegistry;
 
-/** Counts batches and the items in them. Their quotient is the average size of a batch. */
+/**
+ * The metric that counts batches and the items in them. The number of items divided by the number
+ * of batches is the average size of a batch.
+ */
 public final class BatchSizes {
   private BatchSizes() {}
 

@@ -1,4 +1,4 @@
-/** Counters, gauges and histograms that cost little when a request is measured. */
+/** Counters, gauges and histograms that add little overhead to a request. */
 @NullMarked
 package toystore.node.metrics;
 

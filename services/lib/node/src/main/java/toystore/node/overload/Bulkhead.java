@@ -23,8 +23,8 @@ public final class Bulkhead {
   public static final int CHEAP_BYTES = 16 << 10;
 
   /**
-   * How long work of an unknown cost waits for a slot. This is shorter than the time after which a
-   * front end tries the next replica.
+   * How long work of an unknown cost waits for a slot. The wait is short, so that a replica refuses
+   * a read before the front end that sent it gives up and tries the next replica.
    */
   private static final Duration SHORT_WAIT = Duration.ofMillis(500);
 
@@ -92,8 +92,9 @@ public final class Bulkhead {
   }
 
   /**
-   * Releases the slot if it was granted, and otherwise cancels the wait for it. A slot can have
-   * been granted just after the wait for it timed out, so the state of the future decides.
+   * Releases the slot if it was granted, and otherwise cancels the wait for it. This method checks
+   * the future to find out which case applies, because a slot can be granted just after the wait
+   * for it has timed out.
    */
   private synchronized void leave(CompletableFuture<Boolean> slot) {
     if (!slot.complete(false)) {

@@ -36,8 +36,9 @@ public final class ConnectionLimit {
   private ConnectionLimit() {}
 
   /**
-   * Returns the maximum number of connections to the API listener of this process. A connection
-   * needs one file descriptor; the limit assumes two.
+   * Returns the maximum number of connections to the API listener of this process, as limited by
+   * the heap and by the file descriptors. Each connection needs one file descriptor, and
+   * connections may use at most half of all file descriptors.
    *
    * @param encrypted whether the connections are encrypted
    */

@@ -12,11 +12,12 @@ import toystore.node.failure.OverloadedException;
 /**
  * The state that overload control keeps for one connection: whether its current request has a slot
  * at the {@link Entrance}, which limits concurrent sales, and how often its client has been refused
- * in a row. Only the thread of the connection changes this state.
+ * in a row. A sale is a request that begins a purchase or a checkout. Only the thread of the
+ * connection changes this state.
  *
  * <p>While new connections wait because the listener is full, a connection that is older than 5 s
- * is closed after its next response. It stays open if that request was a POST that begins no sale,
- * such as the confirmation of a checkout.
+ * is closed after its next response. The exception is a response to a POST other than a sale, such
+ * as the confirmation of a checkout. After that response, the connection stays open.
  */
 public final class ConnectionState {
   static final ScopedValue<ConnectionState> CURRENT = ScopedValue.newInstance();
@@ -24,8 +25,8 @@ public final class ConnectionState {
   private static final int MAX_BODY_BYTES = MemoryBudget.SHORT_BYTES;
 
   /**
-   * The delay of a refusal for a client that retries too soon. It equals the shortest time that a
-   * node sends in {@code Retry-After}.
+   * How long the node delays its refusal if a client keeps retrying too soon. It equals the
+   * shortest time that a node sends in {@code Retry-After}.
    */
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
@@ -36,8 +37,9 @@ public final class ConnectionState {
   private static final int PROMPT_REFUSALS = 2;
 
   /**
-   * The minimum age of a connection that is closed to make room for others. If connections were
-   * closed sooner, the additional handshakes would cost more than the sales on them.
+   * The age that a connection must reach before it may be closed to make room for others. If
+   * connections were closed sooner, the node would spend more time on the handshakes of
+   * reconnecting clients than on their sales.
    */
   private static final long MIN_AGE_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -55,7 +57,7 @@ public final class ConnectionState {
   private Stage stage = Stage.NO_CHECKOUT;
 
   /**
-   * Whether the current request is a POST that begins no sale, such as the confirmation of a
+   * Whether the current request is a POST other than a sale, such as the confirmation of a
    * checkout.
    */
   private boolean isOtherPost;
@@ -98,13 +100,14 @@ public final class ConnectionState {
   }
 
   /**
-   * Reports that more of the request has arrived. If the request begins a sale and is complete,
-   * this method waits for a slot at the entrance. Call {@link #leave} before the response is
-   * written, so that a slow client cannot occupy a slot.
+   * Reports that more of the request has arrived. If the request is a sale and is complete, this
+   * method waits for a slot at the entrance. Call {@link #leave} before the response is written, so
+   * that a slow client cannot occupy a slot.
    *
-   * <p>A sale with a long body waits earlier, as soon as the body is known to be long, so that the
-   * body takes no memory during the wait. When this sale gets its slot, it releases the slot at
-   * once. It later waits in a {@link FairQueue}, where it cannot crowd out sales with short bodies.
+   * <p>A sale with a long body waits for a slot as soon as the body is known to be long, so that
+   * the body takes no memory during the wait. It releases the slot again at once, because the rest
+   * of its body may still have to arrive. A {@link FairQueue} later keeps sales with long bodies
+   * from crowding out those with short bodies.
    *
    * @param bodyBytes the length of the body, as far as it is known
    * @param whole whether the whole request has arrived
@@ -178,7 +181,8 @@ public final class ConnectionState {
 
   /**
    * Waits for work that this node does for the connection, such as a step of the handshake. {@link
-   * #clientsPart} excludes this time, so that the client is not taken for slow.
+   * #clientsPart} excludes this time, so that the node's own delay does not make the client look
+   * slow.
    */
   public <T> T await(Future<T> work) throws InterruptedException, ExecutionException {
     heldUp = true;
@@ -191,8 +195,11 @@ public final class ConnectionState {
   }
 
   /**
-   * Returns how much of a wait that lasts until now was caused by the client. That is only the time
-   * since this node last made the connection wait, at the entrance or in {@link #await}.
+   * Returns the part of the connection's idle time for which the client is responsible. That part
+   * begins when this node last stopped delaying the connection, at the entrance or in {@link
+   * #await}.
+   *
+   * @param waitNanos how long the connection has been idle up to now
    */
   long clientsPart(long waitNanos) {
     return heldUp ? 0 : Math.min(waitNanos, clock.getAsLong() - heldUpUntil);

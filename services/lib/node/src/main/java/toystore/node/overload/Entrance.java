@@ -14,10 +14,11 @@ import toystore.internal.time.Deadline;
  * Limits the number of new sales (purchases and checkouts) that are in progress at once. Each of
  * these sales has a slot. Further sales wait for a slot in the order of their arrival. They wait
  * before they are parsed, so that they cost neither CPU time nor memory. All other requests bypass
- * the entrance, and so never wait behind more sales than there are slots.
+ * the entrance, so they compete for the CPU only with the sales that have a slot.
  *
- * <p>A sale whose wait times out is still parsed before it is refused. When thousands of waits time
- * out together, a JVM that has only just started therefore briefly sells nothing.
+ * <p>A sale whose wait times out is still parsed before it is refused. If thousands of waits time
+ * out together in a JVM that has not warmed up yet, parsing these sales takes all CPU time, and the
+ * node briefly sells nothing.
  */
 public final class Entrance {
   /** An entrance that lets every request pass, for a listener that sells nothing. */
@@ -45,15 +46,16 @@ public final class Entrance {
   private Runnable rushBegins = () -> {};
 
   /**
-   * The longest queue in which the last sale would still get a slot in time, at the rate at which
-   * sales were admitted in the last second.
+   * The maximum number of waiting sales that can all get a slot before their wait times out. It is
+   * estimated from the rate at which waiting sales got slots in the last second.
    */
   private long maxWaiting;
 
   /**
-   * Whether a wait has timed out since the queue was last empty. Only then are new sales refused
-   * without waiting. Before that, the measured rate is a poor prediction, because a JVM that has
-   * just started soon gets several times faster. Early refusals would only cost it CPU time.
+   * Whether a wait has timed out since the queue was last empty. Only while this is true is a new
+   * sale refused at once because the queue is longer than {@link #maxWaiting}. Until a wait has
+   * timed out, that estimate may be far too low, because a JVM that has just started soon gets
+   * several times faster. Refusing sales so early would only waste CPU time.
    */
   private boolean waitTimedOut;
 
@@ -107,8 +109,9 @@ public final class Entrance {
   }
 
   /**
-   * Requests a slot. The future completes with true when the slot is granted. It is false at once
-   * if an earlier wait has timed out and the queue is still too long.
+   * Requests a slot. The future completes with true when the slot is granted. It completes with
+   * false at once, which refuses the sale, if an earlier wait has timed out and the queue is still
+   * too long.
    */
   synchronized CompletableFuture<Boolean> requestSlot() {
     long now = clock.getAsLong();
@@ -133,7 +136,8 @@ public final class Entrance {
       admittedSince = 0;
     }
     // Never refuse while the queue is shorter than the number of slots. A stall of a second, as in
-    // an election, lowers the measured rate, but is no reason to refuse sales if few are waiting.
+    // an election, lowers the measured rate and therefore maxWaiting. That is no reason to refuse
+    // sales if few are waiting.
     if (waitTimedOut && waiting.size() >= Math.max(maxWaiting, slots)) {
       refusals++;
       return CompletableFuture.completedFuture(false);

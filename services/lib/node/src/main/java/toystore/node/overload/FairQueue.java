@@ -74,8 +74,8 @@ public final class FairQueue<T> {
   private @Nullable SizeClass<T> lastServed;
 
   /**
-   * The size class whose first item was next but did not fit the caller's batch, or null. That item
-   * is served before any other item.
+   * The size class whose first item must be served next, or null. It is set when the next item did
+   * not fit into the caller's batch, so that no other item overtakes that item.
    */
   private @Nullable SizeClass<T> reserved;
 
@@ -133,12 +133,15 @@ public final class FairQueue<T> {
   }
 
   /**
-   * Removes and returns the next item that is still wanted. If that item does not fit the caller's
-   * batch, it keeps its position at the head of the queue, unless its size class was the last to be
-   * served. Otherwise, a trickle of small items would keep a large item out of every batch.
+   * Removes and returns the next item that is still wanted. The caller typically collects items for
+   * a batch of limited size.
    *
-   * @param dropped receives the unwanted items before the result. They are removed too, but are not
-   *     charged to their size class or subject
+   * <p>If the next item does not fit into that batch, it stays in the queue, and no other item may
+   * overtake it. Otherwise, a trickle of small items could keep a large item out of every batch. An
+   * item does not get this priority if the item that was served last came from the same size class.
+   *
+   * @param dropped receives the unwanted items that were ahead of the result. They are removed too,
+   *     but do not count as served for their size class or subject
    * @param fits whether the caller can take an item of this many bytes
    * @return null if there is no wanted item, or if the next wanted item does not fit
    */
@@ -166,8 +169,8 @@ public final class FairQueue<T> {
   }
 
   /**
-   * Sorts the subjects of each size class by their first items. Items with the same subject keep
-   * their order.
+   * Changes the order in which the subjects of each size class are served. The subjects are sorted
+   * by comparing the first waiting item of each. Items with the same subject keep their order.
    */
   public void reorder(Comparator<? super T> order) {
     Comparator<Waiting<T>> byItem = Comparator.comparing(Waiting::item, order);

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * Limits the number of connections of a listener. When the limit is exceeded, the listener closes
  * the connection that has been waiting for its client for the longest time. Otherwise, clients that
- * connect and send nothing would lock out all others until their time limit.
+ * connect and send nothing would lock out all other clients until the idle connections time out.
  */
 public final class LimitedConnections implements ServerConnectionSelector {
   /**
@@ -28,13 +28,15 @@ public final class LimitedConnections implements ServerConnectionSelector {
 
   /**
    * The factor by which a connection from another node may stay idle longer than that of a client
-   * before it is closed. A node that had to reconnect would queue behind all waiting clients.
+   * before it is closed. Nodes get more time, because a node that had to reconnect would queue
+   * behind all waiting clients.
    */
   private static final int NODE_IDLE_FACTOR = 30;
 
   /**
-   * The total capacity of the listeners that share a limit, as an arbitrary large number. Each open
-   * connection uses its weight, which is this number divided by the limit of its listener.
+   * The total capacity of all listeners that share a limit. The value is an arbitrary large number.
+   * Each open connection takes a part of the capacity, called its weight. The weight is the
+   * capacity divided by the maximum number of connections of that connection's listener.
    */
   private static final long CAPACITY = 1L << 50;
 
@@ -124,8 +126,8 @@ public final class LimitedConnections implements ServerConnectionSelector {
   }
 
   /**
-   * Closes the connection that has exceeded its permitted wait for its client by the most. Returns
-   * false if no connection has exceeded it.
+   * Closes the connection that is most overdue. A connection is overdue when it has waited for its
+   * client for longer than it is allowed to. Returns false if no connection is overdue.
    */
   private boolean closeLongestWait() {
     LimitedConnection longest = null;

@@ -16,8 +16,8 @@ public final class MemoryBudget {
   public static final int SHORT_BYTES = 4 << 10;
 
   /**
-   * A reservation of more than this number of bytes may fill the budget only up to three quarters.
-   * The last quarter stays available for shorter data.
+   * The size, in bytes, above which a reservation is large. Large reservations may fill the budget
+   * only up to three quarters, so that the last quarter stays available for shorter data.
    */
   private static final int MEDIUM_BYTES = 64 << 10;
 
@@ -63,9 +63,9 @@ public final class MemoryBudget {
 
   /**
    * Returns the number of bytes to reserve for data that is already in memory: its length, but at
-   * most half of the budget. Without this cap, a page of the largest possible products would exceed
-   * the budget of a small heap, and could never be sent. Only one reservation of half of the budget
-   * fits at a time.
+   * most half of the budget. Without this cap, a response that lists many products of the maximum
+   * size could exceed the budget of a small heap, and could never be sent. The budget has room for
+   * only one capped reservation at a time.
    */
   public int capped(int bytes) {
     return (int) Math.min(bytes, maxBytes / 2);

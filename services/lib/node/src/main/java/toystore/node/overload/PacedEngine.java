@@ -49,7 +49,7 @@ public final class PacedEngine extends SSLEngine {
 
   /**
    * The maximum length of a TLS record (RFC 8446 §5.2). A longer record is refused, because Helidon
-   * would copy its buffer once for each further byte.
+   * would enlarge and copy its receive buffer again for each byte beyond this length.
    */
   private static final int MAX_RECORD = HEADER + (1 << 14) + 256;
 
@@ -91,9 +91,9 @@ public final class PacedEngine extends SSLEngine {
   }
 
   /**
-   * Runs the read of a ClientHello and its delegated tasks on the thread pool, and waits for the
-   * result. Both are needed there: Conscrypt does the expensive computation during the read, and
-   * the JDK's TLS does it in the delegated tasks.
+   * Processes a ClientHello on the thread pool, and waits for the result. The pool runs both the
+   * {@code unwrap} call and the engine's delegated tasks. Conscrypt does the expensive computation
+   * in {@code unwrap}, and the JDK's TLS does it in the delegated tasks.
    */
   private SSLEngineResult runOnExecutor(Callable<SSLEngineResult> reading) throws SSLException {
     FutureTask<SSLEngineResult> step =

@@ -10,9 +10,10 @@ import java.util.function.LongSupplier;
  * Limits how many requests each client may send in a second. A client that has been idle may send a
  * burst of up to one second's worth of requests.
  *
- * <p>The state of a client is a single timestamp: the time at which its requests so far would have
- * ended if they had arrived at exactly the permitted rate (the generic cell rate algorithm of ITU-T
- * I.371).
+ * <p>This class uses the generic cell rate algorithm of ITU-T I.371, which needs only one timestamp
+ * for each client. Each request moves the timestamp forward by the permitted interval between two
+ * requests, starting from now if the timestamp is in the past. A request is refused if it would
+ * move the timestamp more than a second into the future.
  */
 public final class RequestRate {
   private static final long SECOND = TimeUnit.SECONDS.toNanos(1);

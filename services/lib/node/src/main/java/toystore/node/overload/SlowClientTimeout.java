@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  * client that stopped during a request or a response would therefore keep its connection and the
  * reserved memory forever.
  *
- * <p>To end a wait, this class interrupts the waiting thread, which closes the connection. The
- * thread that ends the wait must not close the connection itself. Before Helidon closes an
- * encrypted connection, it sends a last TLS message, so that thread would also block on the slow
- * client.
+ * <p>Another thread ends a wait by interrupting the waiting thread, and the interrupt closes the
+ * connection. That other thread must not close the connection directly. Helidon sends a last TLS
+ * message when it closes an encrypted connection, so the other thread would block on the slow
+ * client too.
  */
 public final class SlowClientTimeout {
   private static final System.Logger LOG = System.getLogger(SlowClientTimeout.class.getName());
@@ -39,9 +39,11 @@ public final class SlowClientTimeout {
   }
 
   /**
-   * Runs an operation that continues an earlier wait.
+   * Runs an operation that might have to wait for the client, and measures the wait from an earlier
+   * time. In this way several operations share one time limit.
    *
-   * @param beginNanos when the earlier wait began, as {@link System#nanoTime} returned it
+   * @param beginNanos the time from which the wait is measured, as {@link System#nanoTime} returned
+   *     it
    * @throws CloseConnectionException if another thread has ended the wait
    */
   public void during(long beginNanos, Runnable operation) {
@@ -110,7 +112,10 @@ public final class SlowClientTimeout {
     }
   }
 
-  /** Ends the current wait, and refuses all later ones. Never waits for the client. */
+  /**
+   * Interrupts the current wait, if any, and makes all later calls of {@code during} fail. Never
+   * waits for the client.
+   */
   public synchronized void end() {
     ended = true;
     if (waiting != null) {

@@ -33,8 +33,9 @@ public final class RequestLog implements AutoCloseable {
   private final AtomicLong leftOut = new AtomicLong();
 
   /**
-   * The state of the rate limit: the time at which the lines so far would have ended if they had
-   * been written at exactly the permitted rate.
+   * The state of the rate limit. Each line moves this time forward by {@link #NANOS_PER_LINE},
+   * starting from now if the time is in the past. A line is dropped if it would move the time more
+   * than {@link #BURST} such steps into the future.
    */
   private final AtomicLong paidUntil;
 

@@ -10,10 +10,12 @@ import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The times at which the clients' requests in one message to a leader arrived at their front end.
- * In the message, these times come after the {@link CallStamp}. With them, the leader's {@link
- * RecentRefusals} can distinguish a delayed attempt that began before a refusal from a new attempt
- * that began after it.
+ * The times at which clients' requests arrived at a front end. The front end sends these times to
+ * the leader in the same message as the requests, after the {@link CallStamp}.
+ *
+ * <p>The leader needs them when it has refused a request and then receives another attempt with the
+ * same idempotency key. The arrival time tells {@link RecentRefusals} whether that is a delayed
+ * attempt from before the refusal, or a new attempt.
  *
  * @param byKey the arrival time for each idempotency key. At the front end, these are values of
  *     {@link System#nanoTime}. In a message, they are milliseconds on the leader's monotonic clock

@@ -9,10 +9,10 @@ import toystore.internal.time.Deadline;
 
 /**
  * Adapts the maximum size of a batch so that batches are answered before their deadlines. On an
- * overloaded machine, a full batch can take longer than its clients wait. These clients would all
- * retry and fill the next batch, so that no client ever got an answer. The limit therefore shrinks,
- * down to 32 requests, when a batch takes more than half of the time that its clients wait. Not
- * thread-safe.
+ * overloaded machine, a full batch can take longer than the timeout of its clients. These clients
+ * would all retry and fill the next batch, so that no client ever got an answer. The limit
+ * therefore shrinks, down to 32 requests, when a batch takes more than half of its clients'
+ * timeout. Not thread-safe.
  *
  * <p>While the limit is reduced, the requests with the most time left are sent first. That rule
  * alone would starve old requests, such as that of a buyer who has already paid. So in batches that
@@ -65,8 +65,8 @@ final class BatchLimit<I> {
   /**
    * Returns the order in which the waiting items should be sent, or null for the order of arrival.
    * If the limit is reduced and the waiting items do not fit into one batch, the items with the
-   * latest deadlines go first. In the order of arrival, every item would be sent only shortly
-   * before its deadline.
+   * latest deadlines go first. If the oldest items went first under such a backlog, every item
+   * would wait until shortly before its deadline, and its answer would come too late.
    */
   @Nullable Comparator<PendingItem<I, ?>> order(int waiting) {
     if (deadlines == null || items == largest || waiting <= items) {

@@ -23,11 +23,14 @@ import toystore.node.overload.FairQueue;
  *       does not prefer large batches ({@link Batcher.Send#prefersLargeBatches}).
  * </ul>
  *
- * <p>After a batch, the queue can wait for the next items of the clients that were just answered.
- * With 16 connections, a wait of up to 5 ms raises the throughput by a fifth. If batches are slow,
- * the wait lasts up to 30 ms, and for purchases up to 90 ms. With only 30 ms for purchases, a
- * deployed Ratis store on two cores splits 64 clients into two batches, and its throughput falls by
- * a sixth.
+ * <p>Clients that have just been answered usually submit their next items soon. So after a batch,
+ * the queue can wait for these items, to make the next batch larger. With 16 client connections, a
+ * wait of up to 5 ms raises the throughput by a fifth.
+ *
+ * <p>If batches are slow, the wait lasts up to 30 ms, and for purchases up to 90 ms. A limit of 30
+ * ms was measured to be too short for purchases, in a deployed store with Ratis on two cores. The
+ * purchases of 64 clients then formed two batches instead of one, and the throughput fell by a
+ * sixth.
  */
 final class BatchQueue<I, O> {
   /**
@@ -37,8 +40,9 @@ final class BatchQueue<I, O> {
   private static final int BUSY_BATCH = 4;
 
   /**
-   * The largest factor by which slow batches lengthen the maximum delay. {@link #LONG_WAIT_FACTOR}
-   * can multiply the result further.
+   * The limit on the growth of the maximum delay. When batches are slow, the maximum delay grows to
+   * their average duration, but at most to this multiple of the configured delay. {@link
+   * #LONG_WAIT_FACTOR} can multiply the result further.
    */
   private static final int MAX_STRETCH = 6;
 
@@ -115,10 +119,11 @@ final class BatchQueue<I, O> {
   }
 
   /**
-   * Records that the clients of a batch are about to get their answers. Most of them will soon
-   * submit their next item. The next batch therefore waits until its size is three quarters of the
-   * sum of the answered and the waiting items. It waits no longer than {@code waitNanos}, and no
-   * longer than the maximum delay. {@link #waitLongerIfSlow} can raise both the size and the time.
+   * Makes the next batch wait for the clients that are about to get their answers, because most of
+   * them will soon submit their next item. The expected number of items is {@code answered} plus
+   * the number of items that are already queued. The next batch waits until three quarters of that
+   * number are queued. It waits no longer than {@code waitNanos}, and no longer than the maximum
+   * delay. {@link #waitLongerIfSlow} can raise both the fraction and the time.
    */
   void expectMore(int answered, long nowNanos, long waitNanos) {
     int sixteenths = waitsLonger ? 15 : 12;
@@ -128,9 +133,9 @@ final class BatchQueue<I, O> {
   }
 
   /**
-   * Adds the duration of a batch to a moving average, with which the maximum delay grows. If
-   * batches are slow, their clients also submit their next items more slowly, and a short delay
-   * would split these items into small batches.
+   * Adds the duration of a batch to a moving average. The maximum delay grows with this average.
+   * When batches are slow, the next items of their clients also arrive over a longer time, and a
+   * short delay would split these items into small batches.
    */
   void batchTook(long nanos) {
     usualBatchNanos += (Math.min(nanos, MAX_STRETCH * baseDelayNanos) - usualBatchNanos) / 8;
@@ -193,8 +198,9 @@ final class BatchQueue<I, O> {
       return;
     }
     if (servesOldest) {
-      // Fill half of the batch with the oldest items. The leader has enough time for them too,
-      // because the whole batch gets the deadline of its newest item.
+      // Fill half of the batch with the oldest items. Their deadlines may be close, but that does
+      // not cut the leader's time short: the whole batch is sent with the deadline of its newest
+      // item.
       fill(batch, limit.items() / 2, budget, unwanted);
     }
     queue.reorder(order);

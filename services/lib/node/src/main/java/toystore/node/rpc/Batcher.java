@@ -80,9 +80,11 @@ public final class Batcher<I, O> implements AutoCloseable {
     }
 
     /**
-     * Returns whether, when batches are slow, a small batch takes about as long as a large batch.
-     * If so, a batcher that prefers large batches waits longer while batches are slow, until nearly
-     * all clients of the last batch have submitted their next items.
+     * Returns whether a batch has a high fixed cost on a slow system, so that a small batch takes
+     * about as long there as a large one. This matters only for a batcher that prefers large
+     * batches. If the result is true and batches are slow, that batcher waits longer before it
+     * sends the next batch. It waits until nearly all clients of the last batch have submitted
+     * their next items.
      */
     default boolean hasHighFixedCostIfSlow() {
       return false;
@@ -242,8 +244,9 @@ public final class Batcher<I, O> implements AutoCloseable {
   }
 
   /**
-   * Whether an idle lane wakes by itself when the next batch is due. The end of a batch can make
-   * the next batch due earlier than that lane has expected.
+   * Returns whether an idle lane will wake up in time for the next batch without a signal, because
+   * it waits with a timeout that is short enough. The timeout can be too long, because the end of a
+   * batch can make the next batch due earlier than it was when the lane began to wait.
    */
   private boolean laneWakesInTime() {
     return timed && (!queue.hasDueTime() || timeoutEndNanos - queue.dueNanos() <= 0);
@@ -328,8 +331,8 @@ public final class Batcher<I, O> implements AutoCloseable {
     List<PendingItem<I, O>> batch = new ArrayList<>();
     lock.lock();
     try {
-      // Also leave the loop if there are only unwanted items. Their futures must fail now, and the
-      // next wanted item may not arrive for a long time.
+      // Leave the loop even if the queue contained only items that no client waits for any more.
+      // Their futures must fail now, and the next item to send may not arrive for a long time.
       while (batch.isEmpty() && unwanted.isEmpty()) {
         if (closed) {
           return null;

@@ -87,8 +87,9 @@ public final class CallContext {
   }
 
   /**
-   * Refuses a costly read if the caller has asked for it {@linkplain CallRequest#ifCheap only if it
-   * is cheap}, or has sent it in a batch. The error contains the estimated cost.
+   * Refuses a costly read that was sent in a batch, or that the caller has marked with {@link
+   * CallRequest#ifCheap}. The error contains the estimated cost. The front end then queues the read
+   * with its other costly reads, and sends it again later.
    *
    * @param cost estimates the bytes that the read makes this replica read or write
    */

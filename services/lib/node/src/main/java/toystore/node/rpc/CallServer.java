@@ -24,12 +24,15 @@ import toystore.node.failure.ErrorResponses;
 import toystore.node.failure.MisdirectedException;
 
 /**
- * Serves the {@link Call}s of a node. If a call is declared as {@code LEADER_ONLY}, a node answers
- * it only while it leads. Calls arrive as binary messages ({@link MessageFrames}), which include
- * the batches of reads, or as HTTP requests, which {@code HttpCalls} passes to this class.
+ * Dispatches the {@link Call}s that a node receives to their handlers. If a call is declared as
+ * {@code LEADER_ONLY}, a node answers it only while it leads.
+ *
+ * <p>A call travels in one of two ways: as a <em>message</em> in the binary protocol between nodes
+ * ({@link MessageFrames}), or as an HTTP request, which {@code HttpCalls} passes to this class.
+ * Some reads that travel over HTTP can also be sent in batches, with many reads in one message.
  */
 public final class CallServer {
-  /** Gives access to the leadership of this member of a group. */
+  /** Runs work only if this node is the leader of its Raft group. */
   public interface Leadership {
     /**
      * Does work that only the leader may do.
@@ -58,7 +61,7 @@ public final class CallServer {
 
   /**
    * Refuses all messages from the given nodes. These are the nodes that {@code toyctl recover} has
-   * excluded when it recovered the store on another host.
+   * declared lost and excluded from the store.
    */
   public void refuse(List<String> lostNodes) {
     lost = List.copyOf(lostNodes);
@@ -79,9 +82,15 @@ public final class CallServer {
   }
 
   /**
-   * Registers the handler of a call for messages. If the call is a message, this registers the call
-   * itself. If it is an HTTP read that can be batched, this registers the message that carries a
-   * batch of these reads.
+   * Adds a call to the table in which this server looks up the handler for each incoming message.
+   * The transport of the call decides what is added:
+   *
+   * <ul>
+   *   <li>A call that travels as a message is added under its own path.
+   *   <li>For an HTTP read that is declared as {@code BATCHED}, a handler for a whole batch is
+   *       added. It runs the read's own handler for each request in the batch.
+   *   <li>For any other HTTP call, nothing is added.
+   * </ul>
    */
   public <Q, A> void add(Served<Q, A> served) {
     Call<Q, A> call = served.call();
@@ -107,8 +116,9 @@ public final class CallServer {
   }
 
   /**
-   * Answers the reads of a batch in order, until the replies fill one message. At least the first
-   * read is answered, and the remaining reads get no reply.
+   * Answers the reads of a batch in order, and stops when the replies together reach the size limit
+   * of one message. The first read is always answered. The reads after the limit get no reply, so
+   * the result can be shorter than the list of requests.
    */
   private static <Q, A> List<NodeReply> replies(Served<Q, A> served, List<Q> requests)
       throws Exception {

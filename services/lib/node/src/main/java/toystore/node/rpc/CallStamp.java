@@ -16,8 +16,9 @@ import java.util.stream.Stream;
  * @param expiresMs the caller's deadline, as a time of the receiver's monotonic clock
  * @param caller a random number that identifies the calling process
  * @param number the sequence number of the message, which grows with each message of the caller
- * @param awaited the numbers of the caller's earlier messages whose answers it still awaits. The
- *     caller has permanently abandoned all other earlier messages that were not answered
+ * @param awaited the sequence numbers of the earlier messages for which the caller is still waiting
+ *     for an answer. If an unanswered earlier message is not in this list, the caller has given up
+ *     on it for good
  */
 record CallStamp(long term, long expiresMs, long caller, long number, List<Long> awaited) {
   /** The leader answers an empty message to this path with its {@link LeaderTime}. */

@@ -8,11 +8,11 @@ import toystore.settings.StoreConfig;
 import toystore.settings.Topology;
 
 /**
- * The nodes of a group to which a {@link LeaderClient} can send calls, as one version of the
- * settings lists them.
+ * The nodes of a group to which a {@link LeaderClient} can send calls. The list is taken from the
+ * settings, and is built again when the settings change.
  *
  * @param config the settings from which these nodes were taken
- * @param all the nodes with the most likely leader first
+ * @param all all these nodes, with the most likely leader first
  */
 record GroupTargets(StoreConfig config, List<GroupTarget> all, Map<String, GroupTarget> byName) {
   GroupTargets {

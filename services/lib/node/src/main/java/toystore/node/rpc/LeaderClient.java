@@ -75,8 +75,9 @@ public final class LeaderClient {
    */
   private volatile boolean searchFailed;
 
-  // The leader in the last leaderChanged notification, and the leader in the last leaderReached
-  // notification. While no leader is known, both fields keep their values.
+  // The names that were last passed to the observer's leaderChanged and leaderReached,
+  // respectively. They are not cleared while the leader is unknown, so the same leader is not
+  // reported again.
   private @Nullable String lastLeader;
   private @Nullable String lastReached;
 
@@ -93,7 +94,8 @@ public final class LeaderClient {
   /**
    * Creates a client for the leader of a group whose nodes can change.
    *
-   * @param settings returns the present settings, and the same object until they change
+   * @param settings returns the current settings. It must return the same object for as long as the
+   *     settings are unchanged
    * @param role the role of the nodes in the group
    */
   public LeaderClient(
@@ -264,9 +266,9 @@ public final class LeaderClient {
     }
     boolean due = searchFailed || System.nanoTime() - sentNanos >= SILENCE_BEFORE_PROBE.toNanos();
     if (due && probing.compareAndSet(false, true)) {
-      // Probe on a new platform thread. On the caller's thread, a follower that does not answer the
-      // probe would delay the leader's response. A virtual thread would queue behind the requests
-      // of buyers under peak load.
+      // Probe on a new platform thread. If the caller's thread ran the probe, it could be stuck
+      // waiting for a silent follower when the leader's response arrives. A virtual thread would
+      // queue behind the requests of buyers under peak load.
       try {
         Thread.ofPlatform().daemon().name("leader-probe").start(() -> probeOthers(silent));
       } catch (OutOfMemoryError _) {
@@ -343,10 +345,10 @@ public final class LeaderClient {
   }
 
   /**
-   * Returns whether this node can still reach a leader. Unlike {@link #findLeader}, this method
-   * waits for the given time for the known leader, so a leader that is merely slow is still
-   * reachable. If the leader's process has ended, the request fails at once, and this method
-   * searches for a new leader.
+   * Returns whether this node can still reach a leader. This method requests the status of the
+   * known leader, and waits up to {@code patience} for the answer. So, unlike with {@link
+   * #findLeader}, a leader that is merely slow still counts as reachable. If the leader's process
+   * has ended, the request fails at once, and this method searches for a new leader.
    */
   public boolean stillReachesLeader(Duration patience) throws InterruptedException {
     if (System.nanoTime() - answeredNanos < FRESH_ANSWER.toNanos()) {

@@ -8,13 +8,15 @@ import java.util.Set;
 import toystore.internal.message.MessageFrames;
 
 /**
- * Lets one port accept connections for HTTP and connections for messages of other nodes ({@link
- * MessageFrames}). Platform threads serve the connections for messages.
+ * Lets one port accept both HTTP connections and connections that carry the binary messages of
+ * other nodes ({@link MessageFrames}).
  *
- * <p>Connections for messages are few and long-lived, and each purchase uses three of them. When a
- * virtual thread waits for a request, for the Raft log or for another node, a poller thread and a
- * carrier thread must run before the virtual thread continues. The kernel wakes a platform thread
- * directly. There can be thousands of HTTP connections, so virtual threads serve them.
+ * <p>Platform threads serve the message connections, because they wake up faster. The kernel wakes
+ * a platform thread directly. A virtual thread that has waited for a request, for the Raft log or
+ * for another node continues only after a poller thread and a carrier thread have run. This delay
+ * matters, because each purchase passes through three message connections. These connections are
+ * few and long-lived, so each can have a platform thread. There can be thousands of HTTP
+ * connections, so virtual threads serve those.
  */
 public final class MessageConnectionSelector implements ServerConnectionSelector {
   private final ServerConnectionSelector http;

@@ -18,12 +18,14 @@ import toystore.internal.message.MessageCodec;
 /**
  * Prevents a leader from executing a delayed attempt of a request after it has refused a retry of
  * the same request (docs/internals/design/purchase.md). This can happen if the first attempt waits
- * in one front end while the client retries through another front end.
+ * in one front end while the client retries through another front end. The client takes the refusal
+ * as final, so the first attempt must not succeed afterwards.
  *
- * <p>If an attempt had already arrived at its front end when the refused retry reached the leader,
- * the attempt gets the same refusal. That answer is correct, because it was true at some time while
- * the attempt was in progress. An attempt that arrived later is decided anew, because an
- * idempotency key can be used again after a refusal.
+ * <p>The leader therefore remembers each refusal, with the time at which it received the refused
+ * request. Another attempt gets the same refusal if it arrived at its front end before that time.
+ * That answer is correct, because it was true at some time while the attempt was in progress. An
+ * attempt that arrived later is decided anew, because an idempotency key can be used again after a
+ * refusal.
  *
  * <p>A refusal is reused only in the term in which it was given, because another leader may have
  * executed the request since then.
@@ -32,8 +34,8 @@ import toystore.internal.message.MessageCodec;
  */
 public final class RecentRefusals<R, A> {
   /**
-   * The reason that an attempt gets when it is not decided, because an equal request from another
-   * message is still being processed.
+   * The text that tells a front end why an attempt was left undecided: the leader is still
+   * processing another attempt of the same request, which came in another message.
    */
   public static final String IN_PROGRESS = "an equal request is in progress";
 
@@ -119,8 +121,9 @@ public final class RecentRefusals<R, A> {
         known.put(request, earlier.answer());
       } else if (inProgress.add(request)) {
         own.add(request);
-        // Forget an earlier refusal before the decision. This attempt may take effect even if its
-        // answer is lost, and the refusal would then be wrong.
+        // Forget any earlier refusal of this request before the new attempt is decided. The attempt
+        // may take effect even if its decision ends without an answer, and the old refusal would
+        // then be wrong.
         forget(request);
       } else {
         known.put(request, undecided);

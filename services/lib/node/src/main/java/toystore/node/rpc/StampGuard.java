@@ -24,14 +24,15 @@ import toystore.internal.message.NodeReply;
 import toystore.node.metrics.Meters;
 
 /**
- * Enforces the {@link CallStamp}s of messages at a member of a group. A message with a stamp is
- * executed at most once. It can add entries to the Raft log only in the term of its stamp, only
- * before its caller's deadline, and only until a later message shows that the caller has abandoned
- * it.
+ * Enforces the {@link CallStamp}s of messages at a member of a group. A stamp is a header that
+ * keeps a delayed message from taking effect after its caller has given up on it. A message with a
+ * stamp is executed at most once. Its handler can add entries to the Raft log only in the term of
+ * the stamp, and only before the caller's deadline. It can add no more entries once a later message
+ * shows that the caller has abandoned this message.
  *
  * <p>A handler can wait for seconds before it submits a command, so a check on arrival is not
  * enough. This class therefore wraps the Raft log, and checks the stamp again at each submission.
- * The service must submit through this object, on the thread that handles the message.
+ * Handlers must submit their commands through this object, on the thread that handles the message.
  */
 public final class StampGuard implements ForwardingLog {
   /**
@@ -128,9 +129,10 @@ public final class StampGuard implements ForwardingLog {
   }
 
   private NodeReply time() {
-    // Read the term before checking the leadership. In the opposite order, this member could report
-    // a newer term that it has not won yet. A message stamped with that term could take effect
-    // later, after the present leader has refused a retry of the message.
+    // Read the term before checking the leadership. In the opposite order, this member could lose
+    // its leadership in between, and report a newer term in which it is only a candidate. If it
+    // later won that term, a message stamped with the term could take effect, although another
+    // leader had meanwhile refused a retry of that message.
     long term = log.status().term();
     if (log.leads()) {
       return new NodeReply(200, new CallStamp.LeaderTime(term, nowMs()).encode(), null);
@@ -158,8 +160,9 @@ public final class StampGuard implements ForwardingLog {
   }
 
   /**
-   * The state of one calling process: the messages whose answers it still awaits, according to its
-   * newest stamp, and the messages among them that have been admitted.
+   * The state of one calling process. It records which messages the process is still waiting for,
+   * according to its newest stamp, and which of these messages this member has already accepted for
+   * execution.
    */
   private static final class Caller {
     private final Set<Long> awaited = new HashSet<>();
@@ -205,8 +208,9 @@ public final class StampGuard implements ForwardingLog {
     }
 
     /**
-     * Prevents further submissions of this message. If a submission is in progress, this method
-     * waits for it, so that its entry precedes the entries of a retry in the Raft log.
+     * Prevents the handler of this message from submitting further commands. If a submission is in
+     * progress, this method waits for it, so that its entry precedes the entries of a retry in the
+     * Raft log.
      */
     synchronized void revoke() {
       revoked = true;

@@ -36,14 +36,16 @@ public final class StampingCaller implements NodeCaller {
   private static final Duration MAX_READING_AGE = Duration.ofSeconds(10);
 
   /**
-   * The longest round trip for a precise reading of the leader's clock. A slower reading is too
-   * imprecise for converting the arrival times of requests ({@link Arrivals}) to that clock.
+   * The longest round trip for which a reading of the leader's clock counts as precise. If the
+   * request for the reading takes longer, the reading is too imprecise for converting the arrival
+   * times of requests ({@link Arrivals}) to the leader's clock.
    */
   private static final Duration MAX_ROUND_TRIP = Duration.ofMillis(50);
 
   /**
-   * The margin that is added to each converted arrival time. It covers rounding, and the drift
-   * between the two clocks during {@link #MAX_READING_AGE}.
+   * The margin that is added to each arrival time when it is converted to the leader's clock. It
+   * covers rounding, and the drift between the local clock and the leader's clock during {@link
+   * #MAX_READING_AGE}.
    */
   private static final long DRIFT_MS = 10;
 
@@ -132,17 +134,18 @@ public final class StampingCaller implements NodeCaller {
           readings.remove(node, reading);
           continue;
         }
-        // Convert the arrival times to the leader's clock. The leader read its clock after
-        // askedNanos, so a converted time is never too early, and no request seems older than it
-        // is.
+        // Convert the arrival times to the leader's clock, as if the leader had read its clock at
+        // askedNanos. It actually read the clock a little later. So a converted time is never too
+        // early, and no request seems older than it is.
         long askedNanos = reading.askedNanos();
         path = Arrivals.PREFIX + path;
         content =
             arrivals.before(
                 body, at -> time.clockMs() + NANOSECONDS.toMillis(at - askedNanos) + DRIFT_MS);
       }
-      // Convert the deadline to the leader's clock. The leader read its clock before its answer
-      // arrived here, so the converted deadline is never later than the real one.
+      // Convert the deadline to the leader's clock, as if the leader had read its clock when its
+      // answer arrived here. It actually read the clock a little earlier. So the converted deadline
+      // is never later than the real one.
       long expiresMs = time.clockMs() + NANOSECONDS.toMillis(endNanos - reading.nanos());
       CallStamp stamp = nextStamp(time.term(), expiresMs);
       NodeReply reply;

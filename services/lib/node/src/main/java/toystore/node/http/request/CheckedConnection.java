@@ -81,7 +81,10 @@ final class CheckedConnection implements ServerConnection, InterruptableTask<Voi
     throw new UnsupportedOperationException("Helidon calls handle(Limit) instead");
   }
 
-  /** Returns how long the connection has been waiting for its client, even during a request. */
+  /**
+   * Returns how long the connection has been waiting for its client. A wait in the middle of a
+   * request is included, as well as a wait between two requests.
+   */
   @Override
   public Duration idleTime() {
     return wait.duration();

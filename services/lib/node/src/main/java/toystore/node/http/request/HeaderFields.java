@@ -62,7 +62,8 @@ final class HeaderFields {
     while (begin < end && isBlank(bytes[end - 1])) {
       end--;
     }
-    // The four names have different lengths, so each field is compared with at most one name.
+    // Switch on the length of the field's name. The four names that matter here have different
+    // lengths, so each field is compared with at most one name.
     switch (colon - from) {
       case 4 -> {
         if (isNamed("host", bytes, from)) {

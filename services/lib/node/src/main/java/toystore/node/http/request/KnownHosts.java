@@ -5,9 +5,9 @@ import java.util.List;
 import toystore.settings.StoreConfig;
 
 /**
- * The host names that a listener without TLS accepts in requests. Every client of this listener has
- * all permissions, so strangers must not reach it by accident, for example through a browser or a
- * proxy.
+ * The host names that a listener without TLS accepts in requests. Every client of such a listener
+ * has all permissions. Checking the name keeps strangers from reaching the listener indirectly, for
+ * example through a local browser or a proxy.
  */
 final class KnownHosts {
   private final List<String> ownNames = new ArrayList<>(List.of("localhost"));
@@ -40,9 +40,10 @@ final class KnownHosts {
   }
 
   /**
-   * Checks the host names for which proxies have forwarded a request. Only the names in the setting
-   * {@code http.host-names} are accepted. IP addresses and localhost are not accepted by default,
-   * because any client of the proxy can put them into its request.
+   * Checks a request that a proxy has forwarded, given the host names that the proxy's client asked
+   * for. Only the names in the setting {@code http.host-names} are accepted. IP addresses and
+   * localhost are not accepted by default, because any client of the proxy can put them into its
+   * request.
    */
   void checkForwarded(List<String> hosts) throws InvalidRequestException {
     for (String host : anyName ? List.<String>of() : hosts) {

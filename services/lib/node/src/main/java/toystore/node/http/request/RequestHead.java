@@ -93,8 +93,8 @@ record RequestHead(long bodyLength, byte @Nullable [] replacement, @Nullable Str
   }
 
   /**
-   * Normalises a path as the routing does, which also matches a path with percent-encoded letters
-   * or with a trailing slash.
+   * Decodes a path and removes a trailing slash. The result equals the path of the matching route,
+   * because the routing also accepts percent-encoded letters and a trailing slash.
    */
   private static String asRouted(String path) {
     String decoded = UriEncoding.decodeUri(path);

@@ -29,8 +29,9 @@ import toystore.node.overload.SlowClientTimeout;
  */
 final class RequestSource implements Supplier<byte @Nullable []> {
   /**
-   * The thread yields after each request without a body. It skips the yield once in this number of
-   * consecutive such requests; {@link #yieldAfterRequestWithoutBody} explains why.
+   * How often the thread skips its yield. It normally yields after each request without a body. In
+   * a run of such requests, it skips one yield out of this number. {@link
+   * #yieldAfterRequestWithoutBody} explains why.
    */
   private static final int YIELD_CYCLE = 8;
 
@@ -112,9 +113,10 @@ final class RequestSource implements Supplier<byte @Nullable []> {
 
   /**
    * Returns the next part of the body. Pauses briefly between the parts of a long body, even if the
-   * body is being discarded, so that other connections can run. With a fast client, this thread
-   * would otherwise never block. A yield would not be enough, because the JDK prefers threads that
-   * have yielded (see {@link #yieldAfterRequestWithoutBody}).
+   * body is being discarded, so that other connections can run. With a fast client, this virtual
+   * thread would otherwise never block. A yield would not be enough, because the JDK resumes
+   * threads that have yielded before it runs other threads (see {@link
+   * #yieldAfterRequestWithoutBody}).
    */
   private byte[] nextOfBody() throws InvalidRequestException {
     if (sincePause > BYTES_PER_PAUSE) {
@@ -174,12 +176,13 @@ final class RequestSource implements Supplier<byte @Nullable []> {
 
   /**
    * Yields after a request without a body, so that other connections run before this connection
-   * reads its next request. By then, the next request has usually arrived, which saves a failed
-   * read and a registration with the JDK's poller.
+   * reads its next request. When this thread resumes, the next request has usually arrived. That
+   * saves a read that finds no data, and a registration with the JDK's I/O poller.
    *
-   * <p>The JDK runs the threads that have yielded until none is left, and only then runs other
-   * threads. So a connection must sometimes skip the yield, read at once and block. Otherwise, busy
-   * connections could keep purchases waiting without limit.
+   * <p>The JDK runs the virtual threads that have yielded until none is left, and only then runs
+   * other threads. If busy connections always yielded and never blocked, they could keep the
+   * threads of purchases waiting without limit. So a connection sometimes skips the yield, and
+   * blocks in its read instead.
    */
   // The yield affects only the speed. Correctness does not depend on the scheduler.
   @SuppressWarnings("ThreadPriorityCheck")

@@ -70,7 +70,10 @@ final class RequestTarget {
     return local.startsWith("/") ? local : "/" + local;
   }
 
-  /** Refuses bytes that are not UTF-8, such as overlong encodings. */
+  /**
+   * Refuses a target whose percent-decoded bytes are not valid UTF-8, for example an overlong
+   * encoding.
+   */
   private static void checkEncoding(String target) throws InvalidRequestException {
     ByteArrayOutputStream decoded = new ByteArrayOutputStream(target.length());
     for (int i = 0; i < target.length(); i++) {

@@ -66,10 +66,11 @@ final class ResponseWriter implements DataWriter {
   }
 
   /**
-   * Processes the first bytes of a response. Releases the request's slot in the limit on concurrent
-   * sales, and removes {@code Content-Length: 0} from a response to HEAD or with status 304.
-   * Helidon 4.5 adds this field to these responses. But the field must be absent, or contain the
-   * length of the body that a GET request would receive (RFC 9110 §8.6).
+   * Processes the first bytes of a response in two ways. First, if the request counts towards the
+   * limit on concurrent sales, this method releases its slot. Second, it removes {@code
+   * Content-Length: 0} from a response to HEAD or with status 304. Helidon 4.5 adds this field to
+   * these responses, but the field must be absent, or contain the length of the body that a GET
+   * request would receive (RFC 9110 §8.6).
    */
   private BufferData withoutUnknownLength(BufferData response) {
     String status = new String(new char[] {at(response, 9), at(response, 10), at(response, 11)});
