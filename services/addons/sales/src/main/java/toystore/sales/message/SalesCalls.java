@@ -236,8 +236,9 @@ public final class SalesCalls {
       Call.get("/sales-pages", ReportPage.class, cbor(RevenuePage.class));
 
   /**
-   * Like {@link #SALES}, but grouped by means of payment. The name of each line is a payment label
-   * such as "cash" instead of a product, and is empty for the shop's online payments.
+   * Like {@link #SALES}, but groups the money by means of payment instead of by product. In the
+   * answer, the name of each line is a payment label such as "cash". The name is empty for the
+   * shop's online payments.
    */
   public static final Call<ReportPage, RevenuePage> TAKINGS = SALES.at("/takings-pages");
 

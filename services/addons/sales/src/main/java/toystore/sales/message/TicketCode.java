@@ -7,12 +7,13 @@ import java.security.MessageDigest;
 import toystore.internal.http.ApiException;
 
 /**
- * The code of a ticket, in Crockford's base 32. It has 16 to 26 characters, and consists of four
- * parts: a signature of 13 characters that only the store can compute, one character with the
- * length of the unit, the unit (the ticket's number within its order), and the order's number.
+ * The code of a ticket, in Crockford's base 32. Here the <em>unit</em> is the ticket's number
+ * within its order. A code has 16 to 26 characters, and consists of four parts: a signature of 13
+ * characters that only the store can compute, one character that says how many digits the unit has,
+ * the unit, and the order's number.
  *
- * <p>The store can therefore find a ticket from its code without an index. Tickets that are already
- * printed depend on this format.
+ * <p>The code contains the order's number and the unit, so the store can find the ticket without an
+ * index. The format must not change, because printed tickets use it.
  *
  * @param signature the first 13 characters, which encode 65 bits
  */

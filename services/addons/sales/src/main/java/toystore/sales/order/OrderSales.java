@@ -129,8 +129,8 @@ final class OrderSales implements OrderAddOn.Sales {
   private List<CheckoutAnswer> sell(List<CheckoutRequest> batch, Deadline deadline)
       throws Exception {
     leader.comparison().await(deadline);
-    // After a restore, first repeat the ticket changes that the restore has lost. A refund or an
-    // exchange must know whether its tickets were used.
+    // A refund or an exchange must know whether its tickets were used. So first redo the admissions
+    // and other ticket changes that a restore has lost, if there are any.
     repetition.complete();
     return leader.keys().sell(batch, checkouts::decide, deadline);
   }

@@ -35,8 +35,8 @@ public final class CheckoutSender implements AutoCloseable {
   private static final Duration MAX_PAUSE = Duration.ofMillis(100);
 
   /**
-   * The factor by which the estimated size of a request grows each time that the leader has no room
-   * for it in a batch.
+   * The factor by which a request's size estimate grows each time that the leader returns the
+   * request undecided, because it did not fit into the leader's size limit for a batch.
    */
   private static final int GROWTH = 8;
 
@@ -45,9 +45,9 @@ public final class CheckoutSender implements AutoCloseable {
   private final Forwarder<ProvenWrite<CheckoutRequest>, CheckoutAnswer> newCheckouts;
 
   /**
-   * The queue for requests that need only the order log, such as confirms. A payment must be
-   * confirmed even while the catalog is down, so it never waits behind a new basket, which needs
-   * the catalog.
+   * The queue for requests that need only the order log, such as confirms. A confirm must succeed
+   * even while the catalog is down. So it must never wait behind a new basket, which needs the
+   * catalog.
    */
   private final Forwarder<ProvenWrite<CheckoutRequest>, CheckoutAnswer> logOnly;
 
@@ -127,10 +127,10 @@ public final class CheckoutSender implements AutoCloseable {
   /**
    * Sends each batch to the leader in one call.
    *
-   * <p>A small request can refer to a large checkout, and only the leader knows that size. If the
-   * leader has no room for a request in the batch, the request goes to the back of the queue with a
-   * larger size estimate. If that keeps happening, the request is finally sent in a batch of its
-   * own.
+   * <p>A small request can refer to a large checkout, and only the leader knows that checkout's
+   * size. If a request exceeds the leader's size limit for the batch, the leader returns it
+   * undecided. The request then goes to the back of the queue with a larger size estimate. If that
+   * keeps happening, the request is finally sent in a batch of its own.
    */
   private final class Batches extends WriteSender<CheckoutRequest, CheckoutAnswer> {
     private final boolean servesOldest;

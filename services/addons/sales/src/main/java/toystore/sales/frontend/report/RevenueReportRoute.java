@@ -68,8 +68,8 @@ public record RevenueReportRoute(RevenueReports reports, String zone) {
   }
 
   /**
-   * Answers with the totals of each day. They come from the cached report by product for the same
-   * days, so both reports need only one scan of the orders.
+   * Answers with the totals of each day. The totals are taken from the cached report that groups
+   * the same range of days by product. So one scan of the orders serves both reports.
    */
   public void days(ServerRequest request, ServerResponse response) throws Exception {
     RequestParameters.allowOnly(request, "from", "to", "zone");

@@ -27,7 +27,7 @@ import toystore.sales.message.SalesCalls;
 /**
  * Builds reports by adding up pages from the order replicas, and caches the most recently used
  * reports. A repeated request therefore reads only the changes since the previous request. If a
- * request times out, its repetition continues from the last page that was added.
+ * request times out, the client's retry continues after the last page that was added.
  */
 public final class RevenueReports {
   /**

@@ -37,8 +37,9 @@ final class RevenueTotals {
   private final List<RevenueSum> rows = new ArrayList<>();
 
   /**
-   * The first epoch day that is left out, together with all later days, because the report would
-   * exceed {@code maxRows}. It is {@code Long.MAX_VALUE} if no day is left out.
+   * The first epoch day that the report leaves out, or {@code Long.MAX_VALUE} if it leaves out
+   * none. If the report would exceed {@code maxRows}, it drops the rows of this day and of all
+   * later days.
    */
   private long droppedFrom = Long.MAX_VALUE;
 

@@ -23,7 +23,10 @@ import toystore.order.log.OrderLogCommand;
  * journal, and this class keeps nothing in memory.
  */
 public record CallOffFeature(JournalBook journal) implements OrderFeature {
-  /** The name of the journal's list that contains the first record of every call-off. */
+  /**
+   * The name of a list in the journal's index. The list has the number of the first record of every
+   * call-off.
+   */
   private static final UUID ALL = CheckoutIds.of("call-offs");
 
   @Override
@@ -57,9 +60,10 @@ public record CallOffFeature(JournalBook journal) implements OrderFeature {
   }
 
   /**
-   * Writes a new record for each call-off that was running in the backup, so that the catalog
-   * closes the pool again. A backup can contain the beginning of a call-off together with a catalog
-   * in which the pool was not closed yet.
+   * Writes a new journal record for each call-off that was running when the backup was made. The
+   * catalog closes the pool when it applies that record. This is needed because the backup's
+   * journal can show that a call-off has begun, while the backup's catalog data still show the pool
+   * as open.
    */
   @Override
   public void continueRestore(JournalWriter writer) {

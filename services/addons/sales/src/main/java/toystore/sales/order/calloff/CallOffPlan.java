@@ -12,7 +12,10 @@ import toystore.sales.message.CallOffMessage;
 
 /**
  * Decides the next step of a call-off from the data that the leader has read. It makes no calls to
- * other nodes. The seller's <em>choices</em> say for each product how its orders are refunded.
+ * other nodes.
+ *
+ * <p>The seller makes one <em>choice</em> for each product of the pool. The choice says whether the
+ * product's tickets are cancelled, are refunded a fixed amount, or are refunded their fair share.
  *
  * @param before the call-off's newest state in the journal, or null if the pool has never had a
  *     call-off
@@ -50,8 +53,9 @@ record CallOffPlan(
       throw ApiException.badRequest(
           "the fair share is only for an evening, and this pool has no starts_at; choose for each product, or set it for this pool and for every other evening of its passes");
     }
-    // The journal does not record that a pool was reopened after its call-off. Only the catalog
-    // shows that, by removing the pool's calledOff mark.
+    // If the pool was reopened after its last call-off, the request may begin a new call-off. The
+    // journal does not record a reopening. It shows only in the catalog, which then clears the
+    // pool's field calledOff.
     PoolCalledOff next =
         before != null && (before.runs() || rows.setup(pool).calledOff() != null || number != null)
             ? before.with(before.state(), before.choices().and(request.choices()))
@@ -125,9 +129,10 @@ record CallOffPlan(
   }
 
   /**
-   * Rejects a choice for a product that the pool does not have. If the seller has mistyped the name
-   * of a pass, the real pass would otherwise get the choice for all other products, and could be
-   * cancelled by mistake.
+   * Rejects a request that has a choice for a product that the pool does not have. Such a name may
+   * be a typing error, for example in the name of a pass. The real pass would then get the
+   * request's default choice for all unnamed products, and its tickets could be cancelled by
+   * mistake.
    */
   private void requireKnownProducts(PoolSurvey survey) {
     String unknown = unknownProduct(survey);

@@ -41,8 +41,9 @@ record CallOffReport(
   /**
    * Returns the answer, with one row for each product.
    *
-   * @param forecasts the sums that a dry run predicts, by product. They include the refunds that
-   *     are already made. A product without a forecast shows only those refunds
+   * @param forecasts the totals that a dry run predicts for each product, including the refunds
+   *     that are already made. If a product is not in this map, its row shows only the refunds that
+   *     are already made
    */
   CallOff answer(@Nullable Long number, boolean done, Map<String, RefundSums> forecasts) {
     List<CallOff.Row> products = new ArrayList<>();
@@ -167,9 +168,11 @@ record CallOffReport(
     if (choice == null || earlier.isEmpty()) {
       return false;
     }
-    // For a fixed amount, one matching earlier refund is enough. Release 1.2.0 recorded no choices,
-    // so the survey infers them from the refunds, and an order with little value left got less than
-    // the chosen amount.
+    // If the seller's current choice is a fixed amount per ticket, warn only if no earlier refund
+    // has that amount. Some earlier refunds can differ although the seller chose the same amount
+    // for them. Release 1.2.0 did not record the seller's choice, so the survey infers it from each
+    // refund. A ticket that was worth less than the chosen amount got a smaller refund, which looks
+    // like a different choice.
     return choice.eachCents() != null
         ? !earlier.contains(choice)
         : earlier.stream().anyMatch(made -> !made.equals(choice) && !made.equals(Choice.CANCEL));

@@ -48,9 +48,9 @@ record CallOffRules(JournalBook journal, PoolCalledOff callOff) {
   }
 
   /**
-   * Returns the refund that an order has already got for this pool, or else the refund that it
-   * would get. If the seller has made no choice for its product, the result counts the order and
-   * its tickets but no money.
+   * Returns the refund that a call-off of this pool has already given to an order, or else the
+   * refund that the order would get. If the seller has made no choice for the order's product, the
+   * result includes the order and its tickets, but no money.
    */
   RefundSums forecast(PoolOrder order) {
     boolean byHand = isByHand(order.paidBy());
@@ -61,8 +61,8 @@ record CallOffRules(JournalBook journal, PoolCalledOff callOff) {
     Choice choice = callOff.choices().of(order.product());
     Due due = due(order, requireNonNullElse(choice, Choice.CANCEL));
     if (due == null) {
-      // If the seller chose the amount 0, still count the tickets, so that the seller sees how many
-      // get nothing.
+      // The order gets no refund. If that is because the seller chose the amount 0, still count its
+      // tickets, so that the seller sees how many tickets get nothing.
       OrdersSince.Sale sale = order.bought().order();
       int valid = new OrderTickets(journal, sale.number(), sale.quantity()).remaining();
       return Choice.each(0).equals(choice)
@@ -74,9 +74,10 @@ record CallOffRules(JournalBook journal, PoolCalledOff callOff) {
   }
 
   /**
-   * Refunds an order. The seller must have made a choice for its product. The refund carries the
-   * pool's label in its field {@code once}, which prevents a second refund of this order for the
-   * same pool.
+   * Refunds an order. The seller must have made a choice for the order's product.
+   *
+   * <p>The refund's field {@code once} gets a label that identifies the pool. An order can have
+   * only one refund with each such label, so it is never refunded twice for the same pool.
    */
   void refund(PoolOrder order, @Nullable String by, JournalWriter writer) {
     Due due = due(order, requireNonNull(callOff.choices().of(order.product())));
@@ -84,8 +85,8 @@ record CallOffRules(JournalBook journal, PoolCalledOff callOff) {
       return;
     }
     String label = PoolCalledOff.label(callOff.pool());
-    // Cancelled units return to the stock although this pool is closed, because a pass also has
-    // seats on other evenings.
+    // Restock the cancelled units, although this pool is closed. A cancelled pass also has seats on
+    // other evenings, and those seats must go back on sale.
     var cancel =
         new CheckoutRequest.Cancel(
             CheckoutIds.of("call-off refund", label, Long.toString(order.number())),
@@ -103,9 +104,9 @@ record CallOffRules(JournalBook journal, PoolCalledOff callOff) {
     if (order.bought().paid() != null) {
       return new RefundDetails(null, false, cents, true, once, null, true, null);
     }
-    // The log entry does not say who took which part of the order's total, so the order's payment
-    // label decides who pays the whole refund. Log entries that are already stored depend on this
-    // rule.
+    // The log entry does not say how much of the order's total the shop took, and how much staff
+    // took. So the order's payment label, such as "cash", decides who pays the whole refund. This
+    // rule must not change, because stored log entries must keep giving the same result.
     boolean free = PaidBy.FREE.equals(order.paidBy());
     boolean payBack = callOff.start().amounts() ? order.paidBy() == null : cents == 0 || !free;
     boolean owed = callOff.start().amounts() && cents > 0 && !payBack && !free;
@@ -140,8 +141,9 @@ record CallOffRules(JournalBook journal, PoolCalledOff callOff) {
   }
 
   /**
-   * Returns the fair share of the called-off evening in cents per ticket. Returns null if the
-   * tickets have no other evening left, so that they must be cancelled.
+   * Returns the cents that each ticket is refunded for the called-off evening: the evening's fair
+   * share of the ticket's price. Returns null if the tickets are valid for no other evening, and
+   * must therefore be cancelled.
    */
   private @Nullable Long fairShare(PoolOrder order) {
     int unit = order.bought().currencyUnit();

@@ -44,19 +44,22 @@ import toystore.sales.order.payment.Payments;
  * everything that it needs to continue in the journal.
  *
  * <p>Each log entry contains the state of the call-off that the leader had read, and has no effect
- * if that state has changed. So a delayed entry can neither change the seller's choices nor close a
- * reopened pool.
+ * if that state has changed. So a delayed entry can neither close a reopened pool nor change how
+ * the seller has chosen to refund each product.
  *
- * <p>The last step waits until the catalog holds no units of the pool. That wait misses an exchange
- * that reuses the seats of its old tickets, because the exchange needs no hold for them. Instead,
- * the replicas refuse the exchange's log entry if a call-off is running, or began after the leader
- * asked the catalog for the exchange. With this rule, the order log never needs to record that a
- * pool was reopened.
+ * <p>Before a call-off finishes, it waits until the catalog has no open holds on the pool, so that
+ * it misses no sale in progress. This wait does not cover an exchange that reuses the seats of its
+ * old tickets, because such an exchange needs no hold for those seats. So the replicas refuse an
+ * exchange if the pool's call-off is still running, or if the call-off began after the leader had
+ * asked the catalog for the exchange's units. An older, finished call-off does not block an
+ * exchange, so the order log never needs to record that a pool was reopened.
  *
- * <p>Lost data are handled as follows. If the catalog is rolled back to a state from before a pool
- * was reopened, it marks the pool as called off again. A later sale in the journal removes that
- * mark, but the pool stays closed (see {@code BasketRules}). A restore writes a new record for each
- * running call-off. A recovery of the catalog reads from the journal which pools are called off.
+ * <p>Three rules deal with lost data. First, if the catalog is rolled back to a state from before a
+ * pool was reopened, it shows the pool as called off again. When the catalog then applies a later
+ * sale of that pool from the journal, it clears the called-off status, but keeps the pool closed
+ * (see {@code BasketRules}). Second, a restore writes a new journal record for each running
+ * call-off, so that the catalog closes the pool again. Third, a recovery of the catalog reads from
+ * the journal which pools are called off.
  */
 public final class CallOffService {
   /**
@@ -66,8 +69,9 @@ public final class CallOffService {
   private static final Duration WORK = Duration.ofSeconds(2);
 
   /**
-   * How long a new call-off searches the orders before it closes the pool anyway. The search finds
-   * products that were once sold from the pool but have since left it.
+   * How long a new call-off searches the orders before it closes the pool without waiting for the
+   * end of the search. The search finds the products that have orders from this pool but do not use
+   * the pool any more. The seller must choose how to refund those products too.
    */
   private static final Duration SEARCH_BEFORE_CLOSE = Duration.ofMillis(200);
 
@@ -193,8 +197,9 @@ public final class CallOffService {
     PoolCalledOff before = log.journal().callOffOf(request.pool());
     catalogUpdate.await(deadline);
     rows.refresh(!request.dryRun() && rows.held() > 0, deadline);
-    // Wait for the log entries that are in flight. After that, every order or reservation whose
-    // units the catalog did not report as held is in this replica's journal.
+    // Wait until the log entries in flight are decided. After that, each sale or reservation of the
+    // pool is either among the open holds that the catalog has just reported, or in this replica's
+    // journal.
     proposer.confirmReads(term, deadline.timeLimit());
     var start =
         new PoolCalledOff.Start(
@@ -281,8 +286,8 @@ public final class CallOffService {
   }
 
   /**
-   * Releases as many of the reserved checkouts as fit into one log entry. If a buyer confirms a
-   * checkout before the release, the next step finds its orders.
+   * Releases as many of the reserved checkouts as fit into one log entry. If a checkout is
+   * confirmed before its release, it becomes orders, which the next step of the call-off finds.
    */
   private void release(BitSet reserved, Deadline deadline) throws Exception {
     ByteBudget budget = new ByteBudget();

@@ -38,8 +38,9 @@ import toystore.protocol.api.PoolUse;
  * still need it. Each instance serves one request.
  *
  * <p>The orders of one checkout are kept or archived together, because a shop reads their tickets
- * together. An order is also kept while the tickets that it was exchanged for are needed, because
- * their refunds go back to the original order's payment.
+ * together. If an order's tickets were exchanged for new ones, the old order is kept as long as the
+ * new orders are needed. A refund of the new tickets needs the old order, because the money goes
+ * back the way in which the old order was paid.
  */
 public final class NeededOrders {
   /**
@@ -151,8 +152,8 @@ public final class NeededOrders {
   }
 
   /**
-   * Returns the pool or product at which an order's tickets may still be admitted, with the reason,
-   * as text for a message. Returns null if there is none.
+   * Returns text for a message that names a pool or product at which the order's tickets may still
+   * be admitted, and says why. Returns null if the tickets can no longer be admitted anywhere.
    */
   private @Nullable String stillValid(Sold order) throws IOException {
     ask(List.of(order.product()));
@@ -170,8 +171,8 @@ public final class NeededOrders {
         return "'" + use.name() + "', which counts as over only a week after its beginning";
       }
     }
-    // If the ticket's door is its product and not a pool, there is no starting time, so use the
-    // closing time of the sale instead.
+    // A ticket that uses no pool with a limited quantity is admitted under its product's name.
+    // There is no evening's starting time to check then, so use the time at which the sale closes.
     return doors.contains(new PoolUse(order.product(), 1))
             && (isRecent(closes.get(order.product()))
                 || order.uses().stream().anyMatch(use -> isRecent(setup(use.name()).closesAtMs())))

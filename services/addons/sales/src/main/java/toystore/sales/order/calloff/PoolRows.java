@@ -36,8 +36,8 @@ final class PoolRows {
   /**
    * Updates the copy to the current state of the catalog.
    *
-   * @param resolveOldHolds whether the catalog should ask the order log at once for the outcome of
-   *     its old open holds
+   * @param resolveOldHolds whether the catalog should ask the order log early about the holds that
+   *     have been open for a while, to learn whether they were used
    * @throws ApiException with status 404 if the catalog has no such pool
    */
   void refresh(boolean resolveOldHolds, Deadline deadline) throws IOException {
@@ -86,9 +86,9 @@ final class PoolRows {
   }
 
   /**
-   * Returns whether a pool admits tickets but has no starting time, and is not called off. Such a
-   * pool may be an evening whose date the seller forgot, and the calculation of the fair share
-   * ignores it.
+   * Returns whether a pool admits tickets, has no starting time, and is not called off. Such a pool
+   * may be an evening whose date the seller forgot to set. It does not count as an evening when the
+   * price of a pass is divided into fair shares.
    */
   boolean isUndatedDoor(String name) {
     Stock row = pools.get(name);
@@ -99,9 +99,10 @@ final class PoolRows {
   }
 
   /**
-   * Returns the value of {@link PoolOrder#evenings} for an order that took units of these pools:
-   * the pool that is called off and the order's other evenings, each with those of its shares that
-   * the order uses.
+   * Returns the value of {@link PoolOrder#evenings} for an order that took units of the pools in
+   * {@code taken}. The list has one element for the pool that is called off, and one for each other
+   * evening of the order. Each element also lists the evening's shares, such as a balcony, from
+   * which the order took seats.
    */
   List<PoolOrder.Evening> evenings(List<PoolUse> taken) {
     List<String> names = taken.stream().map(PoolUse::name).toList();

@@ -48,8 +48,12 @@ final class PoolSurvey {
     int outside;
 
     /**
-     * The seller's choices under which the product's orders were refunded, by the number of the
-     * call-off. The call-offs of release 1.2.0 have no number, and are listed under 0.
+     * The ways in which call-offs of this pool have already refunded the product's orders. Each
+     * {@link Choice} is what the seller chose: to cancel the tickets, to refund a fixed amount for
+     * each ticket, or to refund the fair share.
+     *
+     * <p>The map key identifies the call-off by the number of its first journal record. The
+     * call-offs of release 1.2.0 have no such number, and use the map key 0.
      */
     final Map<Long, Set<Choice>> choices = new HashMap<>();
   }
@@ -80,8 +84,9 @@ final class PoolSurvey {
   int released;
 
   /**
-   * The order number up to which (exclusive) the newest call-off has processed the orders in {@link
-   * #open}. An order that was due no refund stays in that set.
+   * The newest call-off has processed all orders in {@link #open} whose number is below this value.
+   * The set alone does not show this progress, because a processed order stays in it if the order
+   * was due no refund.
    */
   int decidedBelow;
 
@@ -137,9 +142,9 @@ final class PoolSurvey {
   }
 
   /**
-   * The index cursors that find the records and orders of the pool and its products. {@code
-   * products} is the number of products that the survey knew when it created the cursors. It
-   * creates new cursors when it finds another product.
+   * The index cursors that find the journal records and orders of the pool and its products. {@code
+   * products} is the number of products that the survey had found when it created the cursors. When
+   * the survey finds another product, it creates new cursors that cover that product too.
    */
   private record Cursors(int products, IndexCursor records, IndexCursor orders, OrderCursor rows) {}
 
@@ -154,9 +159,11 @@ final class PoolSurvey {
   }
 
   /**
-   * Reads the products' orders below {@code end}, and adds those without units of the pool to
-   * {@link #outside}. The journal records of these orders have been processed already. Returns
-   * whether it has reached {@code end}.
+   * Reads the orders of the pool's products up to the order number {@code end} (exclusive). Adds
+   * each order that took no units of the pool to {@link #outside}. The survey must already have
+   * read the journal records that placed these orders.
+   *
+   * @return whether all orders below {@code end} have been read
    */
   private boolean readOrders(Cursors cursors, long end, Deadline enough) {
     nextOrder = Math.max(nextOrder, Math.min(end, log.archived()));

@@ -24,9 +24,10 @@ record RefundSums(long orders, long tickets, Paid parts, long owedCents) {
     RefundRow row = requireNonNull(made.refund());
     Paid parts = row.parts();
     if (parts != null) {
-      // The refund may not come from a call-off: a client can put a call-off's label on a refund of
-      // its own, and choose who pays it. So check who really took the money, and whether staff owe
-      // any.
+      // A call-off recognizes its refunds by a label in their field "once". But a client can set
+      // the same label on a refund of its own, and can choose any payer for that refund. So check
+      // who really took the order's money, and whether staff still owe the buyer a part of the
+      // refund.
       boolean shopTook = requireNonNull(made.from().paid()).shop() > 0;
       long owed = row.payBack() || made.isOwed() ? parts.staff() : 0;
       return new RefundSums(

@@ -60,8 +60,9 @@ public final class BasketClient implements LeadershipListener {
   }
 
   /**
-   * Gives up responsibility for all holds requested so far, because this leader may never learn
-   * their outcomes. The catalog then asks the order log itself whether they were used.
+   * Stops taking responsibility for the holds requested so far, because this leader may never learn
+   * whether they were used. The next call tells the catalog so. The catalog then asks the order log
+   * itself about these holds.
    */
   public void disownHolds() {
     ownsSinceNanos = System.nanoTime();
@@ -123,8 +124,9 @@ public final class BasketClient implements LeadershipListener {
         long from = appliedRecords;
         StockMove.Page moves = journal.moves(from < 0 ? end : Math.min(from, end), end);
         List<UUID> releases = released.stream().limit(MAX_RELEASES).toList();
-        // The holds go with the last page of moves, unless that page has a large basket: two of the
-        // largest baskets do not fit into one message.
+        // Send the requests for holds together with the last page of moves. If a move in that page
+        // has a large basket, send them in a further call instead, because two of the largest
+        // baskets do not fit into one message.
         boolean withHolds =
             !holds.isEmpty()
                 && from >= 0

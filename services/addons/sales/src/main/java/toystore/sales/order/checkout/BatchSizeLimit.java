@@ -12,7 +12,8 @@ import toystore.order.journal.Journal;
 /**
  * Chooses the requests of a batch that fit into the leader's size limit. A request of a few bytes
  * can refer to a very large checkout. So the size of a request includes the journal records that
- * each replica must read for it, which are also an upper bound for the size of its answer.
+ * each replica must read to decide it. The size of those records is also an upper bound for the
+ * size of the answer.
  *
  * <p>The requests that do not fit return to the front end's queue, where they get a larger size
  * estimate.
@@ -41,8 +42,8 @@ record BatchSizeLimit(Journal.View journal) {
     } else if (request instanceof CheckoutRequest.Cancel cancel) {
       bytes = Math.max(bytes, journal.bytesOfPlacing(cancel.order()));
     } else if (request instanceof CheckoutRequest.Exchange exchange) {
-      // The answer to an exchange lists the pools of the old order three times, so count that
-      // order's record more than once.
+      // Count the record that placed the old order more than once, because the answer to an
+      // exchange repeats that order's list of pools three times.
       bytes += 2 * journal.bytesOfPlacing(exchange.order());
     }
     if (request instanceof CheckoutRequest.Keyed keyed) {

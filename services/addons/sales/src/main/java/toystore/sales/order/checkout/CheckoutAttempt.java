@@ -71,8 +71,11 @@ public final class CheckoutAttempt {
   }
 
   /**
-   * Stores why the request gets no units. A late payment (the confirm of an expired checkout) that
-   * is finally refused still gets a step, because a log entry must close its checkout for good.
+   * Stores the reason why the request gets no units. Normally that reason becomes the answer.
+   *
+   * <p>The exception is a late payment (the confirm of an expired checkout) whose refusal is final.
+   * It gets a {@link CheckoutStep} instead, because a log entry must record that the checkout can
+   * never be confirmed.
    */
   public void deny(CheckoutAnswer why) {
     if (request instanceof CheckoutRequest.Retake && isFinal(why)) {
@@ -97,8 +100,9 @@ public final class CheckoutAttempt {
       case CheckoutAnswer.OutOfStock _ -> Refusal.Reason.OUT_OF_STOCK;
       case CheckoutAnswer.PriceChanged _ -> Refusal.Reason.PRICE_CHANGED;
       case CheckoutAnswer.NoProduct _ -> Refusal.Reason.RETIRED;
-      // Besides an exceeded limit, this covers a checkout without a customer whose product or pool
-      // got a limit per customer after the reservation.
+      // Either the customer would exceed a limit, or the checkout has no customer although one is
+      // required. The second case arises if a product or pool got a limit per customer after the
+      // checkout was reserved.
       default -> Refusal.Reason.LIMIT_EXCEEDED;
     };
   }

@@ -30,8 +30,8 @@ public interface CheckoutBook {
   Refunds refunds();
 
   /**
-   * Returns the newest record of the checkout with this number. If the record with this number does
-   * not begin a checkout, returns that record itself, or null if it does not exist.
+   * Returns the newest record of the checkout with this number. If no checkout has this number,
+   * returns the journal record with this number instead, or null if the journal has no such record.
    */
   @Nullable JournalRecord lastChange(long number);
 
@@ -42,9 +42,10 @@ public interface CheckoutBook {
   }
 
   /**
-   * Expands the record of an {@link Extension}, which stores only the new deadline, so that it
-   * contains the whole checkout. The result keeps the stored hash, which then does not match its
-   * content. Any other record is returned unchanged.
+   * Returns a record that contains the whole checkout. The record of an {@link Extension} stores
+   * only the checkout's new deadline, so this method adds the rest of the checkout from an earlier
+   * record. The result keeps the stored hash, which then does not match its content. Any other
+   * record is returned unchanged.
    */
   default JournalRecord whole(JournalRecord stored) {
     return stored.entry() instanceof Extension extension

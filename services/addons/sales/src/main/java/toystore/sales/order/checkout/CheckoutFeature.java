@@ -80,8 +80,8 @@ public final class CheckoutFeature implements OrderFeature {
   }
 
   /**
-   * Ends the next batch of reserved checkouts for good. The shop may have refunded the payment for
-   * any of them since the backup was made, so none of them may be confirmed after the restore.
+   * Expires the next batch of reserved checkouts after a restore, so that none of them can ever be
+   * confirmed. Since the backup was made, the shop may have refunded the payment for any of them.
    */
   @Override
   public void continueRestore(JournalWriter writer) {

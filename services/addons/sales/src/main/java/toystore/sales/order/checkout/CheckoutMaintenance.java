@@ -19,9 +19,10 @@ import toystore.order.log.leader.OrderProposer;
 public final class CheckoutMaintenance {
 
   /**
-   * While checkouts are reserved, the leader writes the time to the order log when the last written
-   * time is this old. This interval plus the period of the leader's tasks is below a second, so the
-   * log's clock loses less than a second if all replicas stop.
+   * The interval at which the leader writes the current time to the order log while any checkout is
+   * reserved. If all replicas stop, the log time later continues from the last written time. This
+   * interval and the period of the leader's background tasks add up to less than a second, so that
+   * written time is less than a second before the stop.
    */
   private static final long LOG_TIME_MS = 800;
 

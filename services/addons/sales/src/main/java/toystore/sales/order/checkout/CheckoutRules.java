@@ -65,8 +65,8 @@ public final class CheckoutRules {
   }
 
   /**
-   * Expires reserved checkouts regardless of their deadlines, and so that no late payment can
-   * confirm them. Only a restore does this.
+   * Expires reserved checkouts regardless of their deadlines. Unlike a normal expiry, this is
+   * final: a payment that arrives late cannot confirm them. Only a restore does this.
    */
   public void abandon(List<Long> numbers) {
     book.reserved(numbers)
@@ -94,8 +94,9 @@ public final class CheckoutRules {
   }
 
   /**
-   * Like {@link #decide(CheckoutStep)}. {@code entry} is not null for a basket that joins a queue
-   * and gets its turn at once.
+   * Like {@link #decide(CheckoutStep)}, but also handles a basket that is willing to wait in a
+   * queue and gets its units at once. For such a basket, {@code entry} has the queue's details.
+   * Otherwise it is null.
    */
   public CheckoutAnswer decide(CheckoutStep step, @Nullable QueueEntry entry) {
     CheckoutAnswer repeated = book.repeat(step.request(), writer.timeMs());
@@ -131,8 +132,8 @@ public final class CheckoutRules {
   }
 
   /**
-   * Returns whether this hold is unusable, because the units of one of its lines or pools may have
-   * been released.
+   * Returns whether a basket's hold must not be used, because the catalog may already have put a
+   * part of the held units back on sale. The hold of each line and each pool is checked.
    */
   public boolean isVoid(CheckoutStep.Held held) {
     for (UUID id : held.holds()) {
@@ -219,8 +220,9 @@ public final class CheckoutRules {
   }
 
   /**
-   * Like the method above, for an exchange. The units of the old tickets, given in {@code brought},
-   * do not count towards the customer's limits.
+   * Returns the products and pools whose limit per customer the new tickets of an exchange would
+   * exceed. {@code brought} has the units of the old tickets. The customer gives these units up, so
+   * they do not count towards the limits.
    */
   List<Refusal.Line> overLimit(
       CheckoutRow checkout, CheckoutStep.Held held, @Nullable List<Basket.Line> brought) {
@@ -301,8 +303,9 @@ public final class CheckoutRules {
               line.unitPriceCents(),
               held.terms().get(lines.size()).version()));
     }
-    // The hold was requested under the checkout's id. If the catalog later asks whether the hold
-    // was used, the order log finds this record by that key.
+    // The leader used the checkout's id as the key when it requested this hold, so store the record
+    // under the same key. If the catalog later asks whether the hold was used, the order log finds
+    // the record by that key.
     RequestKey key = new RequestKey(checkout.id(), held.holdId());
     CheckoutRow confirmed =
         checkout.confirmed(held.holdId(), lines, held.shares(), orders.nextNumber());
@@ -357,8 +360,8 @@ public final class CheckoutRules {
 
   /**
    * Records an extension, unless the checkout has reached the maximum number of extensions. An
-   * extension that does not move the deadline counts towards that maximum too, because its key is
-   * stored for ever.
+   * extension that does not move the deadline counts towards that maximum too, because it also adds
+   * a permanent journal record, which stores the request's key.
    */
   private CheckoutAnswer extendTo(long deadlineMs, CheckoutRow checkout, RequestKey key) {
     JournalRecord last = requireNonNull(book.lastChange(checkout.number()));

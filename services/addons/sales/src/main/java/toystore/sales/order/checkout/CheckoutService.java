@@ -41,9 +41,9 @@ import toystore.sales.order.payment.Payments;
  * request's key again. If an earlier attempt with that key has succeeded, the client gets that
  * success instead of the refusal.
  *
- * <p>A basket stays undecided in two cases. Either the stock is too low, but would be enough if the
- * open holds of other requests were released. Or the same customer's earlier baskets in the batch
- * may use up a limit.
+ * <p>A basket stays undecided in two cases. In the first, the stock is too low, but would be enough
+ * if the open holds of other requests were released. In the second, the basket would exceed a limit
+ * per customer only if the same customer's earlier baskets in the batch succeed.
  */
 public final class CheckoutService {
   private static final CheckoutAnswer NO_CHECKOUT =
@@ -67,8 +67,9 @@ public final class CheckoutService {
   private final int unitCents;
 
   /**
-   * The keys of the requests for which a batch is currently getting a hold. A concurrent attempt
-   * with the same key stays undecided, because the two attempts could get different answers.
+   * The keys of the requests for which the leader is currently getting a hold from the catalog. If
+   * a second request with the same key arrives meanwhile, it stays undecided, because the two could
+   * otherwise get different answers.
    */
   private final Set<UUID> inProgress = ConcurrentHashMap.newKeySet();
 
@@ -252,8 +253,9 @@ public final class CheckoutService {
     } else {
       BoughtOrder bought =
           Payments.inUnit(new FullOrders(journal).bought(order), journal, unitCents);
-      // A refund that goes back partly by card needs to know who took the order's money, even if
-      // the shop took all of it.
+      // If a part of the refund goes back by card, the refund rules must know who took the order's
+      // money. withPayment always adds that information, while addTo leaves it out for a plain sale
+      // of the shop.
       attempt.takeFrom(
           attempt.request() instanceof CheckoutRequest.Cancel cancel && cancel.hasPartByCard()
               ? Payments.withPayment(bought, journal)
@@ -315,18 +317,20 @@ public final class CheckoutService {
   }
 
   /**
-   * Decides the attempts that have a step, and makes sure that the refusals are final.
+   * Decides the attempts that have a {@link CheckoutStep}, normally by proposing one log entry with
+   * all these steps. It also makes sure that no earlier log entry can later contradict a refusal.
    *
-   * <p>If the steps would change nothing, the leader saves the log entry and answers from a {@link
-   * DryRun}. Before that, it must wait for the outcome of all its earlier log entries, and confirm
-   * that it has led without a break since {@code term}.
+   * <p>If the steps would change nothing, the leader proposes no entry, and takes the answers from
+   * a {@link DryRun}. Before that, it must wait for the outcome of all its earlier log entries, and
+   * confirm that it has led without a break since {@code term}.
    */
   private void log(List<CheckoutAttempt> attempts, long term, Deadline deadline) throws Exception {
     List<CheckoutAttempt> stepping = attempts.stream().filter(each -> each.step() != null).toList();
     List<CheckoutStep> steps = stepping.stream().map(each -> requireNonNull(each.step())).toList();
     List<CheckoutAnswer> decided = null;
-    // The first dry run only predicts whether a log entry is needed. A batch that needs one thus
-    // skips the wait in confirmReads and the lock in betweenEntries.
+    // The dry run happens twice. The first run only predicts whether a log entry is needed. If one
+    // is needed, the leader skips the second run, and with it the wait in confirmReads and the lock
+    // in betweenEntries.
     if (DryRun.answers(book, steps, proposer.timeMs()) != null) {
       proposer.confirmReads(term, deadline.timeLimit());
       decided = log.betweenEntries(() -> DryRun.answers(bookForLog, steps, proposer.timeMs()));

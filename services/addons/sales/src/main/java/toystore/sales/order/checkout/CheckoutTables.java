@@ -22,8 +22,8 @@ import toystore.protocol.api.Checkout;
 import toystore.replica.RecordTable;
 
 /**
- * The H2 tables {@code open_checkouts} and {@code ended_checkouts}. They find the newest journal
- * record of each checkout, and the reserved checkouts by deadline.
+ * The H2 tables {@code open_checkouts} and {@code ended_checkouts}. A replica uses them to find the
+ * newest journal record of a checkout, and to find reserved checkouts by their deadlines.
  */
 final class CheckoutTables {
   private record Latest(long number, long latest) {}
@@ -45,8 +45,9 @@ final class CheckoutTables {
 
   /**
    * The deadlines in {@code open_checkouts} are rounded up to a multiple of this step. Reservations
-   * that are due at about the same time then expire in the order of their rows, which avoids writes
-   * at random positions all over the H2 file.
+   * that are due at about the same time then have equal deadlines, and expire in the order of their
+   * checkout numbers. So the expiry changes neighbouring rows, instead of writing at random
+   * positions all over the H2 file.
    */
   private static final long DUE_STEP_MS = 250;
 

@@ -19,21 +19,23 @@ import toystore.protocol.api.Checkout;
  * cancelled ones. A checkout that waits in a queue counts as one unit under a special name (see
  * {@link #waitingName}).
  *
- * <p>Most customers have few journal records, so their sums are not stored, but added up whenever a
- * limit is checked. A reservation and its expiry then need not update one row for each line, at
- * random positions of the H2 file. Once a customer has many records or products, the sums are
- * stored and kept up to date, so that no check takes long.
+ * <p>Most customers have few journal records. For them, the sums of units are not stored, but added
+ * up from the records whenever a limit is checked. Stored sums would be costly: each reservation
+ * and each expiry would update one row for each line of the basket, at random positions of the H2
+ * file. Once a customer has many records or products, the sums are stored and kept up to date, so
+ * that no check takes long.
  *
- * @param name the name of two items in the journal's index: the list of the customer's records, and
- *     a flag that is 1 if the customer's sums are stored
+ * @param name the id under which the journal's index keeps two items: the list of the customer's
+ *     records, and a flag that is 1 if the customer's sums are stored
  */
 public record CustomerUnits(CheckoutBook book, String customer, UUID name) {
   private static final int MAX_ADDED_UP = 16;
 
   /**
-   * The sums of a customer are stored as soon as there are more than this many. This limits the
-   * number of earlier sums that one small request can cause to be written, and so the memory that a
-   * log entry needs.
+   * The maximum number of products and pools that a customer can have before the sums are stored.
+   * The request that passes this limit writes all the customer's sums at once. So the limit bounds
+   * the number of rows that one small request can write, and with it the memory that a log entry
+   * needs.
    */
   private static final int MAX_PRODUCTS = 32;
 
@@ -59,8 +61,9 @@ public record CustomerUnits(CheckoutBook book, String customer, UUID name) {
   }
 
   /**
-   * Puts the stored sums that a new record of this customer changes into {@code values}. Begins to
-   * store the sums if the customer has too many records or products with this record.
+   * Updates the customer's stored sums for a new journal record, by putting the changed sums into
+   * {@code values}. If the sums are not stored yet, it begins to store them when this record gives
+   * the customer too many records or products.
    */
   void update(JournalRecord record, Map<UUID, Long> values) {
     Map<String, Long> change = new HashMap<>();

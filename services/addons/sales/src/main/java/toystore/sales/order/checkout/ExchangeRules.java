@@ -30,8 +30,9 @@ import toystore.protocol.api.Refusal;
  * It checks everything first, and then adds three journal records: the cancellation of the old
  * tickets, the reservation of the new ones, and the confirm of that reservation.
  *
- * <p>Up to two further records can follow. One refunds a part of the price difference by card. The
- * other writes off the part of the difference that the buyer never paid.
+ * <p>If the new tickets are cheaper, up to two further records can follow. One refunds a part of
+ * the price difference by card. The other writes off a part of the difference without any payment,
+ * if the buyer got the old tickets partly or wholly for free.
  */
 record ExchangeRules(CheckoutBook book, JournalWriter writer, CheckoutRules sales) {
 
@@ -57,8 +58,9 @@ record ExchangeRules(CheckoutBook book, JournalWriter writer, CheckoutRules sale
         sales.reserved(
             CheckoutIds.checkout(held.random(), book.journal().count() + 1), basket, held, null);
     for (PoolShare pool : wanted.shares()) {
-      // A call-off waits for held units before it finishes, but an exchange has no hold for the
-      // units that it reuses from the old tickets. So check for a call-off here.
+      // Refuse the exchange if the pool is called off. A call-off normally notices a sale in
+      // progress by its hold in the catalog, and waits for it. But an exchange has no hold for the
+      // units that it reuses from the old tickets, so the call-off could miss it.
       if (book.journal().isCalledOff(pool.name(), held.askedAtMs())) {
         return new CheckoutAnswer.Barred(Refusal.Reason.CLOSED, pool.name(), null);
       }
@@ -80,8 +82,8 @@ record ExchangeRules(CheckoutBook book, JournalWriter writer, CheckoutRules sale
       return new CheckoutAnswer.OverLimit(over);
     }
 
-    // The money that goes back by card is a separate refund, so it is not credited to the new
-    // tickets.
+    // The value of the old tickets is credited to the new ones, except for the money that the buyer
+    // gets back by card. That money is recorded as a separate refund.
     long byCard = requireNonNullElse(exchange.byCard(), 0L);
     Paid passed = parts == null ? null : parts.afterRefund(PaidBy.CARD, byCard);
     RefundRow credit = worth.with(worth.cents() - writtenOff - byCard, false, null, passed);

@@ -196,8 +196,9 @@ public final class LeaderCheckoutRoutes {
                     : book.open(after, MAX_SCANNED).stream()
                         .map(CheckoutTables.Open::number)
                         .toList();
-    // Estimate the cost. With a filter, the loop below may read all of these checkouts. Without
-    // one, it reads one more than the limit, to find out whether another page follows.
+    // Estimate how many bytes the loop below reads. If the loop has to filter the checkouts in
+    // "numbers", it may read all of them. Otherwise it reads one checkout more than the limit, to
+    // find out whether another page follows.
     boolean filters =
         reference != null ? customer != null || state != null : customer != null && state != null;
     call.requireCheap(

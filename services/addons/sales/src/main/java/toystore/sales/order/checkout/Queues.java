@@ -14,20 +14,21 @@ public interface Queues {
   List<PoolUse> uses(String product);
 
   /**
-   * Returns whether a request for units must go to {@link #decide}, because it is willing to wait,
-   * or because a queue may have priority over it.
+   * Returns whether a request for units must be decided by {@link #decide}. That is the case if the
+   * request is willing to wait in a queue, or if waiting checkouts may have priority over it.
    */
   boolean appliesTo(CheckoutAttempt attempt);
 
   /**
-   * Decides these requests, and stores the answer in each attempt. A request is refused only after
-   * all earlier log entries have their outcome.
+   * Decides these requests, and stores the answer in each attempt. Before it refuses a request, it
+   * waits until every earlier log entry is either applied or can never be applied.
    */
   void decide(List<CheckoutAttempt> attempts, Deadline deadline) throws Exception;
 
   /**
-   * Reports that the leader's copy of the catalog is stale: the catalog has found a queue for a
-   * request for which {@link #appliesTo} returned false.
+   * Reports that the leader's copy of the catalog is stale. The caller has noticed this because
+   * {@link #appliesTo} returned false for a request, but the catalog then answered that one of the
+   * request's pools has a queue.
    */
   void markStale();
 }

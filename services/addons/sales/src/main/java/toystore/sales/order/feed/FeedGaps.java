@@ -20,8 +20,9 @@ import toystore.order.journal.Journal;
  */
 public final class FeedGaps implements AutoCloseable {
   /**
-   * The distance between the records that the search samples. A reader of the feed reads fewer than
-   * twice this many records of a gap before it can skip the rest.
+   * The distance between the records that the search samples. The search can miss the beginning of
+   * a gap, so a reader of the feed still reads a part of the gap before it can skip the rest. That
+   * part has fewer than twice this many records.
    */
   static final int STEP = 256;
 
@@ -37,8 +38,9 @@ public final class FeedGaps implements AutoCloseable {
   private long next = STEP;
 
   /**
-   * The number of the first record of the gap that the search is in, or {@code OUTSIDE}. The field
-   * {@code orders} has the number of orders before that gap.
+   * The number of the first record of the gap that the search is currently extending, or {@code
+   * OUTSIDE} if the search is not in a gap. The field {@code orders} is the number of orders that
+   * were placed before that gap.
    */
   private long first = OUTSIDE;
 

@@ -122,9 +122,12 @@ public final class FeedReader {
   }
 
   /**
-   * Returns the number of the record that contains the data for this record's event. That is the
-   * record itself, except for an extension, whose checkout is in an earlier record. Extensions are
-   * short, so long records are not decoded.
+   * Returns the number of the journal record that contains the data for the event of the record
+   * {@code number}. Normally that is the same record. But the record that extends a checkout's
+   * deadline does not contain the checkout, which is in an earlier record.
+   *
+   * <p>The record of an extension is always short. So this method does not decode a long record,
+   * which cannot be an extension.
    */
   private static long recordWithEventData(Journal.View journal, long number) {
     JournalRecord small =

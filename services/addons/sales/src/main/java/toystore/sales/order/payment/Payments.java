@@ -30,9 +30,11 @@ public final class Payments {
   private Payments() {}
 
   /**
-   * Returns the order with the smallest unit of this host's currency added, if the feature level
-   * shows that all replicas can read that field. Hosts can have different currency settings, so the
-   * rules that apply a log entry take the unit only from that entry.
+   * Returns the order with the smallest unit of this host's currency added. Returns it unchanged if
+   * the store's feature level is too low for all replicas to read that field.
+   *
+   * <p>The leader writes this unit into the log entry, and the replicas take it only from there,
+   * because hosts can have different currency settings.
    */
   public static BoughtOrder inUnit(BoughtOrder bought, JournalBook journal, int unitCents) {
     return journal.level() >= FeatureLevel.SAFE_RESCUES
@@ -41,9 +43,11 @@ public final class Payments {
   }
 
   /**
-   * Returns the order with its payment added, as {@code withPayment} does. The payment of an order
-   * never changes. A plain online sale, which has no payment label and is not part of an exchange,
-   * is returned unchanged.
+   * Returns the order with its <em>payment</em> added: how much of its total the shop took, how
+   * much staff took, and how much was free. These amounts never change after the order is placed.
+   *
+   * <p>Unlike {@code withPayment}, this method returns a plain online sale unchanged. Such a sale
+   * has no payment label, and is not part of an exchange.
    */
   public static BoughtOrder addTo(BoughtOrder bought, Journal.View journal) {
     CheckoutRow checkout = checkoutOf(bought, journal);
@@ -67,7 +71,8 @@ public final class Payments {
   }
 
   /**
-   * Like the method above, for a caller that already has the checkout that placed the order.
+   * Like {@link #withPayment(BoughtOrder, Journal.View)}, for a caller that already has the
+   * checkout that placed the order.
    *
    * @param placing that checkout, or null if the order was placed without a checkout
    */

@@ -23,8 +23,8 @@ import toystore.order.log.table.OrderLookup;
 import toystore.protocol.api.Refusal;
 
 /**
- * Checks the proofs of orders in a front end's message, before the leader processes the message's
- * requests or their keys.
+ * Checks the proofs of orders in a front end's message. The leader does this before it decides the
+ * message's requests or looks for earlier answers under their keys.
  *
  * <p>Only a restore can give an order's number to another order, and a restore restarts this
  * process. So the result of a check stays valid until the requests are executed, and the proofs
@@ -65,8 +65,9 @@ public record ProofCheck(
           refused.put(request, refusal.apply(missing(named)));
         }
       } else if (unused.merge(named.order(), -1, Integer::sum) < 0) {
-        // The batch has fewer proofs than writes for this order, and does not say which request
-        // sent a proof. The front end reacts to this status by splitting the batch.
+        // Only some of the requests for this order came with a proof, and the batch does not say
+        // which ones. So refuse the whole batch. After status 409, the front end splits the batch
+        // and sends the parts again.
         throw new ApiException(409, "writes to one order came with and without its proof");
       }
     }
@@ -90,9 +91,9 @@ public record ProofCheck(
   }
 
   /**
-   * Returns whether a write needs a proof, because its order number may have belonged to a lost
-   * order. A repeated request needs none, because the journal record with its key already shows
-   * which order it meant.
+   * Returns whether a write needs a proof. It does if the store has lost orders, and may have given
+   * the write's order number to a new order. A retry of a request that has already succeeded needs
+   * no proof, because the journal record with its key shows which order the request meant.
    */
   private boolean needsProof(Write write) throws Exception {
     if (write.order() < journal.firstReusedOrder() || journal.byKey(write.keyId()) != null) {

@@ -12,14 +12,14 @@ import toystore.order.journal.Journal;
 import toystore.replica.RecordTable;
 
 /**
- * Stores the checkouts that take part in the draw (the random ordering) of a queue although they
- * arrived after the pool had opened. This happens if a checkout is added behind others that still
- * await the draw (see {@link WaitingRoom#joinsDraw}). Only a leader of release 1.1.0 writes such
- * checkouts to the journal.
+ * The H2 table of the checkouts that take part in a queue's draw (its random ordering) although
+ * they arrived after the pool had opened. A checkout joins the draw in this way if it is added to a
+ * queue in which other checkouts still await the draw (see {@link WaitingRoom#joinsDraw}). Only a
+ * leader of release 1.1.0 adds a checkout at such a time.
  *
- * <p>A restarting replica needs this table, because it reads only the records of the checkouts that
- * still wait. The earlier checkouts that made a later one join the draw may have left the queue by
- * then.
+ * <p>A restarting replica cannot work out these checkouts again without the table. It reads only
+ * the records of the checkouts that still wait, and the other checkouts that awaited the draw may
+ * have left the queue by then.
  */
 final class JoinedDraws {
   private record Row(long number) {}

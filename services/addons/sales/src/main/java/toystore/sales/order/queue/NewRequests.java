@@ -43,14 +43,15 @@ public final class NewRequests {
 
   /**
    * The memory limit for the distinct baskets of all queues, in the units of {@link
-   * WantedBasket#weight}: about 25 MB. A queue may never use more of it than remains free
-   * afterwards, so that the other queues still find room.
+   * WantedBasket#weight}: about 25 MB. A queue may add a basket only if its own total weight is
+   * then at most the part of this limit that is still free. So one queue cannot take all the memory
+   * from the other queues.
    */
   static final long MAX_WEIGHT = 800_000;
 
   /**
-   * The weight that each queue may always use, however much the other queues use. It is enough for
-   * 40 distinct baskets of one line.
+   * The total {@link WantedBasket#weight} of baskets that each queue may always have, however much
+   * memory the other queues use. It is enough for 40 distinct baskets of one line.
    */
   private static final long OWN_WEIGHT = 200;
 
@@ -67,8 +68,8 @@ public final class NewRequests {
   public sealed interface Verdict {}
 
   /**
-   * The request gets its units at once. {@code entry} is null unless the request was willing to
-   * wait.
+   * The request gets its units at once. If the request was willing to wait, {@code entry} describes
+   * the queue that it would have joined. Otherwise {@code entry} is null.
    */
   public record Serve(@Nullable QueueEntry entry) implements Verdict {}
 
@@ -141,8 +142,9 @@ public final class NewRequests {
                     || plan.remaining(pool) > 0
                     || plan.obstacle(pool) != null)
             .toList();
-    // The pool's pace (its limit of turns per minute) blocks a request that does not wait only if a
-    // waiting checkout could use the free units.
+    // This request is not willing to wait, so refuse it if waiting checkouts have priority. A
+    // pool's pace (its limit of turns per minute) does not by itself block the request. It does so
+    // only if a waiting checkout could use the free units.
     for (Article pool : busy) {
       if (!stock.mayFit(demand)
           || (hasObstacle(pool) && !plan.isDue(pool))
@@ -165,12 +167,14 @@ public final class NewRequests {
   }
 
   /**
-   * Returns the pools whose queues have priority over this request. These are normally all queues
-   * of the pools that its products use.
+   * Returns the pools whose waiting checkouts have priority over this request. Normally these are
+   * all pools that have a queue and that the request's products use.
    *
-   * <p>An exchange can reuse its old units of the pool that has the queue, and still take a seat of
-   * another evening. So it may skip a product's queue only if the product needs no additional unit
-   * of any pool, and enough of the product remains for the waiting checkouts.
+   * <p>An exchange is a special case, because its new tickets can reuse the units of its old
+   * tickets. Even if it needs no additional unit of the pool with the queue, it can take a seat of
+   * another evening, which a waiting checkout may want. So an exchange may bypass the queue only
+   * under two conditions. The new product must need no additional unit of any pool, and enough of
+   * the product's own stock must remain for the waiting checkouts.
    */
   private Set<Article> queuesAhead(Demand demand) {
     Set<String> further =
@@ -255,8 +259,8 @@ public final class NewRequests {
   }
 
   /**
-   * Returns whether a basket that is not on sale yet goes on sale at the time when the pool with
-   * the queue opens.
+   * Returns whether a basket is refused only because its sale has not opened yet, and that sale
+   * opens at the same time as {@code pool}. Such a basket may already join the pool's queue.
    */
   private static boolean opensWith(Article pool, CheckoutAnswer.Barred time) {
     return time.reason() == Refusal.Reason.NOT_OPEN

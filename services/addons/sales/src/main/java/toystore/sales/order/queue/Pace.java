@@ -19,9 +19,7 @@ public final class Pace {
 
   private final JournalBook journal;
 
-  /**
-   * The time at which the last turn of each pool's queue was due, by the clock of the order log.
-   */
+  /** The log time at which the last turn of each pool's queue was due. */
   private final Map<String, Double> lastMs = new HashMap<>();
 
   public Pace(JournalBook journal) {
@@ -29,14 +27,15 @@ public final class Pace {
   }
 
   /**
-   * Returns the time between two turns. The slack is added to the minute, so that even with late
-   * turns no minute has more turns than the pace allows.
+   * Returns the time between two turns. It spreads a minute's turns over one minute plus {@code
+   * SLACK_MS}. A turn can be late by up to that slack without delaying the next turn, so without
+   * the addition, one minute could contain more turns than the pace allows.
    */
   private static double intervalMs(Article pool) {
     return (60_000 + SLACK_MS) / pool.saleSetup().pace();
   }
 
-  /** Returns the earliest time for the pool's next turn, by the clock of the order log. */
+  /** Returns the earliest log time for the pool's next turn. */
   double dueMs(Article pool, long nowMs) {
     if (pool.saleSetup().pace() == 0) {
       return 0;
@@ -48,9 +47,12 @@ public final class Pace {
   }
 
   /**
-   * Returns the time of a turn, or 0 if that time seems to be in the future. This happens when the
-   * order log's clock goes back. After a restore, that clock restarts from the wall clock. It can
-   * also go back for a leader whose last planned turns were never committed.
+   * Returns the time of an earlier turn, or 0 if that time is later than {@code nowMs}, so that
+   * such a turn does not block the queue.
+   *
+   * <p>An earlier turn can seem to be in the future for two reasons. After a restore, the log time
+   * restarts from the wall clock, which may be earlier. And a leader remembers the times of the
+   * turns that it planned, even if they were never committed and the log time has not reached them.
    */
   private static double past(double turnMs, long nowMs) {
     return turnMs > nowMs ? 0 : turnMs;

@@ -65,7 +65,7 @@ final class PlannedRound {
    * Executes the round, and stores an answer in each attempt. The caller must release the attempts'
    * unused holds.
    *
-   * @param term the term in which this replica was the leader before the plan was made
+   * @param term the Raft term of this leader, which the caller read before it made the plan
    * @return whether everything went as planned
    */
   boolean run(long term, Deadline deadline) throws Exception {
@@ -103,8 +103,9 @@ final class PlannedRound {
         logged.add(attempt);
       }
     }
-    // Expire no waiting checkout if a step is missing. A checkout may be planned to expire only
-    // because a turn in another queue uses up its customer's limit.
+    // If a planned step was left out, expire no waiting checkout in this round. The plan may expire
+    // a checkout because the same customer reaches a limit through a turn in another queue. That
+    // turn may be the step that was left out.
     List<Long> ends = complete ? plan.ends() : List.of();
     QueueRound.Outcome outcome =
         ends.isEmpty() && steps.isEmpty()
@@ -126,8 +127,8 @@ final class PlannedRound {
     if (complete && outcome.asPlanned()) {
       return true;
     }
-    // A refusal may have assumed the success of a step that has failed. So leave the requests that
-    // were not in the log entry undecided.
+    // The round did not go as planned. The plan may have refused a request only because it expected
+    // an earlier step to succeed. So leave all requests that were not in the log entry undecided.
     verdicts.keySet().stream()
         .filter(attempt -> !logged.contains(attempt))
         .forEach(attempt -> attempt.answer(REPLAN));
@@ -154,8 +155,9 @@ final class PlannedRound {
   }
 
   /**
-   * Requests the holds from the catalog. Returns those of the turns, followed by those of the new
-   * requests that get units. A denied hold is null in the list.
+   * Requests the round's holds from the catalog. The returned list has the hold for each planned
+   * turn first, and then the hold for each new request that is planned to get units. An element is
+   * null if the catalog has denied that hold.
    */
   private List<CheckoutStep.@Nullable Held> hold(Deadline deadline) throws Exception {
     List<BasketHold> wanted = new ArrayList<>();
@@ -189,8 +191,8 @@ final class PlannedRound {
   }
 
   /**
-   * Returns the step that a new request adds to the log entry, or null if the request is refused
-   * without one.
+   * Returns the step that a new request adds to the log entry. Returns null if the request is
+   * refused and its refusal need not be logged.
    */
   private static QueueRound.@Nullable Step step(
       CheckoutAttempt attempt, NewRequests.Verdict verdict) {

@@ -17,9 +17,9 @@ import toystore.sales.order.checkout.CheckoutBook;
 import toystore.sales.order.checkout.CustomerUnits;
 
 /**
- * The stock, and the units that each customer has, while a {@link RoundPlanner} plans a round (one
- * pass over the pools' queues). It shows them as they will be after the steps that are planned so
- * far.
+ * Tracks the stock, and the units that each customer has, while a {@link RoundPlanner} plans a
+ * round (one pass over the pools' queues). All quantities are those that will result if the steps
+ * planned so far succeed.
  */
 final class PlannedStock {
 
@@ -68,9 +68,9 @@ final class PlannedStock {
   }
 
   /**
-   * Returns whether taking the units of {@code need} would leave too little of a product's own
-   * stock for the checkouts in a queue. The queue's demand counts only up to the quantity that the
-   * product's pools could still supply.
+   * Returns whether a request that takes {@code need} from a product's own stock would leave too
+   * few units of that product for the checkouts in a queue. These checkouts need the quantity that
+   * they want of the product, but at most the quantity that the product's pools could still supply.
    */
   boolean leavesTooFew(Demand.Need need, PoolQueue queue) {
     Article product = need.article();

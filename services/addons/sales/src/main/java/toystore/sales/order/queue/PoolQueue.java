@@ -26,14 +26,15 @@ import toystore.protocol.api.Draw;
  * is not an object, but only a <em>slot</em>: an index into several arrays.
  *
  * <p>Slots are assigned in the order of arrival. The <em>position</em> of a checkout is its rank in
- * the order of service. Checkouts that arrive before the pool opens are <em>early</em>, and get
- * their positions from a <em>draw</em> at the opening, which shuffles their range of slots. The
- * first reader that needs these positions does the sorting, so that the thread that applies the
- * order log does not wait for it.
+ * the order of service. Checkouts that arrive before the pool opens are <em>early</em>. They get
+ * random positions from a <em>draw</em> at the opening, which sorts them by a hash of a random seed
+ * and their ids. This sort is lazy: the first thread that needs the positions runs it, so that the
+ * thread that applies the order log does not wait for it.
  *
- * <p>A waiting checkout takes about 25 bytes, and 20 more until its draw. The distinct baskets of
- * all queues take up to about 25 MB. The limits in {@link NewRequests} keep both within the
- * smallest heap.
+ * <p>A waiting checkout takes about 25 bytes, and 20 more until its draw. Checkouts with equal
+ * baskets share one basket object, and these objects take up to about 25 MB for all queues. The
+ * limits in {@link NewRequests} ensure that the checkouts and baskets fit into the smallest
+ * supported heap.
  */
 final class PoolQueue {
 
@@ -65,7 +66,10 @@ final class PoolQueue {
   /** The number of waiting checkouts in each block of {@code BLOCK} consecutive positions. */
   private int[] inBlock = new int[1];
 
-  /** The first slot that awaits a draw. All earlier slots have a position, and no later one has. */
+  /**
+   * The first slot that awaits a draw. All slots below this index have a position, and the others
+   * have none yet.
+   */
   private int firstAwaitingDraw;
 
   /** The checkout ids of the slots that await a draw, as two longs for each slot. */
@@ -169,8 +173,8 @@ final class PoolQueue {
   }
 
   /**
-   * Gives the checkouts that await a draw their positions without a draw, in the order of arrival.
-   * The newest {@code last} of them keep waiting for the draw.
+   * Takes checkouts out of the pending draw, and gives them positions in their order of arrival.
+   * Only the {@code last} newest checkouts remain in the draw.
    *
    * @return the numbers of the checkouts that got a position
    */

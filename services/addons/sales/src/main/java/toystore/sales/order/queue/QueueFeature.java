@@ -121,8 +121,9 @@ public final class QueueFeature implements OrderFeature {
   }
 
   /**
-   * Sorts the pending draws after each page of a replay of the journal. This saves memory: a queue
-   * cannot free the slots of checkouts that have left it while it has an unsorted draw.
+   * Computes the random order of each pending draw, after a page of the journal has been replayed.
+   * This saves memory, because a queue cannot free the memory of checkouts that have left it until
+   * the order of its draws is computed.
    */
   @Override
   public void afterReplayedPage() {

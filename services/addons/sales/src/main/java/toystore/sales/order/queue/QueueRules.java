@@ -85,8 +85,9 @@ public final class QueueRules {
               ? turn.held()
               : step instanceof QueueRound.Pass pass ? pass.step().held() : null;
       if (held != null && CheckoutRules.releases(held, answer)) {
-        // This step has not used its units, so a checkout that the leader skipped for lack of stock
-        // may fit after all. Stop here, and let the leader plan again.
+        // This step has not used the units that were held for it. The plan may have skipped a
+        // waiting checkout for lack of stock, and these units may be enough for that checkout. So
+        // stop here, and let the leader plan again.
         return new QueueRound.Outcome(false, answers);
       }
     }

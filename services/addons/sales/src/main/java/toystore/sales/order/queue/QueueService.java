@@ -38,9 +38,9 @@ import toystore.sales.order.checkout.Queues;
  * new requests. It runs when new requests arrive, or when the stock has changed. A round that only
  * refuses requests needs no log entry.
  *
- * <p>A round ignores the changes that are committed while it runs, as if they came after it. So the
- * feed can show an expired reservation just before a turn that was planned without the returned
- * units.
+ * <p>A round ignores the changes that are committed while it runs, as if they came after it. For
+ * example, a reservation can expire during a round. The feed then shows that expiry before the
+ * round's turns, although the round planned these turns without the units that the expiry returned.
  */
 public final class QueueService implements Queues {
 
@@ -50,8 +50,8 @@ public final class QueueService implements Queues {
   private static final long IDLE_POLL_MS = 500;
 
   /**
-   * How long a new leader's first admission of a ticket waits for the catalog to say which pools
-   * have doors.
+   * The time limit for reading the pools' doors from the catalog. A new leader makes this read
+   * before it admits its first ticket.
    */
   private static final Duration DOOR_TIMEOUT = Duration.ofSeconds(1);
 
@@ -84,8 +84,9 @@ public final class QueueService implements Queues {
 
   /**
    * The value of {@link SharedRows#changes} when the last successful round was planned. {@code
-   * plannedRevision} is the revision of the queues at that time. If either has changed, a poll
-   * starts a new round.
+   * plannedRevision} is the version number that the queues had at that time ({@link
+   * WaitingRoom#REVISION}). If the current value of either differs, {@link #poll} starts a new
+   * round.
    */
   private long plannedChanges = -1;
 
@@ -94,8 +95,8 @@ public final class QueueService implements Queues {
   private boolean contended;
 
   /**
-   * Whether this replica has cached state from a time as the leader. It drops that state when it is
-   * a follower, because another leader can make it stale.
+   * Whether this replica still has state that it cached while it was the leader. It drops that
+   * state once it is a follower, because the next leader's changes can make the state stale.
    */
   private boolean led;
 
@@ -182,9 +183,12 @@ public final class QueueService implements Queues {
 
   /**
    * Returns whether the request is an exchange whose old tickets have units of any pool. Such an
-   * exchange is always decided in a round. The leader's copy of the rows may be too stale to show
-   * that the pool has a queue. The catalog would not report the queue either, because it does so
-   * only if it must hold additional units of that pool.
+   * exchange is always decided in a round, because the leader cannot reliably tell whether the pool
+   * has a queue.
+   *
+   * <p>The leader's copy of the catalog may be too stale to show the queue. For other requests, the
+   * catalog then reports the queue when it is asked to hold units of the pool. But an exchange may
+   * reuse its old units, and ask the catalog for no units of that pool.
    */
   private static boolean bringsPoolUnits(BasketHold wanted) {
     return wanted.brought() != null && wanted.brought().size() > 1;
@@ -213,8 +217,8 @@ public final class QueueService implements Queues {
   }
 
   /**
-   * Asks the catalog for changes, and runs a round only if the round may have something to do. The
-   * question itself adds no entry to either Raft log.
+   * Asks the catalog for changes, and runs a round only if the round may have something to do.
+   * Asking the catalog adds no entry to the order log or to the catalog's Raft log.
    *
    * @return whether another round should follow at once
    */

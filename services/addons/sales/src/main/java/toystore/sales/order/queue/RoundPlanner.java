@@ -32,17 +32,19 @@ import toystore.sales.order.checkout.CheckoutBook;
  * checkouts expire, and which get their turn. {@link NewRequests} then decides the new requests.
  * Neither class accesses storage or network directly.
  *
- * <p>When a sale closes, its waiting checkouts expire, which takes several rounds for a long queue.
- * If the seller reopens the sale meanwhile, the leader still expires the rest of them. It keeps
- * this intention only in memory, so after a failover in those seconds, the remaining checkouts keep
- * waiting.
+ * <p>When a sale closes, the leader marks all its waiting checkouts to expire. Expiring them takes
+ * several rounds for a long queue. If the seller reopens the sale meanwhile, the marked checkouts
+ * still expire. The marks are only in the leader's memory. So if a failover also happens in those
+ * seconds, the remaining checkouts keep waiting for the reopened sale.
  */
 public final class RoundPlanner {
 
   /**
    * The maximum number of turns in a round. It is limited because purchases wait while the round's
-   * log entry is applied. The same number of checkouts can expire in addition, so that emptying the
-   * queue of a closed sale does not hold up the turns of other sales.
+   * log entry is applied.
+   *
+   * <p>A round can also expire up to this many checkouts. The expiries are counted separately, so
+   * that emptying the queue of a closed sale does not hold up the turns of other sales.
    */
   private static final int MAX_CHANGES = 256;
 
@@ -52,8 +54,8 @@ public final class RoundPlanner {
    */
   enum Obstacle {
     /**
-     * A waiting checkout could be served too, but the round is full, or the pool's pace (its limit
-     * of turns per minute) allows no turn yet.
+     * A waiting checkout comes first. There is enough stock for it, but the round has reached its
+     * size limit, or the pool's pace (its limit of turns per minute) allows no turn yet.
      */
     OTHERS_FIRST,
     /**
@@ -84,7 +86,7 @@ public final class RoundPlanner {
    *     all products of the new requests
    * @param setup the value of {@link SharedRows#setup} for those rows, which changes whenever a
    *     sale setup changes
-   * @param nowMs the current time by the clock of the order log
+   * @param nowMs the current log time
    */
   public RoundPlanner(
       WaitingRoom room,
@@ -118,9 +120,9 @@ public final class RoundPlanner {
    * Returns the draws that must be committed before anything else is planned. A draw puts the
    * checkouts that arrived before a pool's opening into a random order.
    *
-   * <p>A catalog that was rolled back repeats openings whose draws are already in the journal. A
-   * repeated opening gets another draw only if new checkouts await one, and the checkouts that
-   * already have a position keep it.
+   * <p>After a rollback, the catalog can open a pool again although the journal already has the
+   * draw for that opening. The pool then gets another draw only if new checkouts are waiting for
+   * one. The checkouts that already have a position keep it.
    *
    * @param pools the pools that may have opened. The pools with waiting checkouts are checked in
    *     any case
@@ -172,8 +174,9 @@ public final class RoundPlanner {
         wish.lacks = null;
       }
       if (wish.prospect == WantedBasket.Prospect.ENDS) {
-        // Mark all checkouts that wait for this basket so far. They expire even if the seller
-        // undoes the change before the rounds have reached all of them.
+        // This basket cannot be sold any more, for example because its sale has closed. Mark all
+        // checkouts that currently wait for it to expire. Expiring them can take several rounds,
+        // and the mark stays even if the seller puts the basket back on sale meanwhile.
         wish.endsBelow = revision + 1;
       } else if (wish.prospect == WantedBasket.Prospect.OPEN && !stillLacks(wish)) {
         candidates.add(wish);
@@ -207,8 +210,9 @@ public final class RoundPlanner {
   }
 
   /**
-   * Returns the demand of a basket if the stock would be enough for it after the release of all
-   * open holds. Otherwise it stores the first shortage in {@code wish}, and returns null.
+   * Returns the units that a basket needs of each product and pool, if the stock would be enough
+   * for them after the release of all open holds. Otherwise it stores the first shortage in {@code
+   * wish}, and returns null.
    */
   private @Nullable Demand ifItMayFit(WantedBasket wish) {
     if (stillLacks(wish)) {
@@ -328,8 +332,8 @@ public final class RoundPlanner {
   }
 
   /**
-   * Returns the time, by the clock of the order log, at which another round can make progress even
-   * if nothing else changes. Returns infinity if there is no such time.
+   * Returns the log time at which another round can make progress even if nothing else changes.
+   * Returns infinity if there is no such time.
    */
   double againAtMs() {
     return againAtMs;

@@ -24,8 +24,9 @@ import toystore.protocol.api.PoolUse;
 public final class SharedRows {
 
   /**
-   * The size limit of the two maps that intern sale setups and uses of pools. Most products of a
-   * pool have equal values, which then share one object.
+   * The maximum size of each of the maps {@code knownSetups} and {@code knownUses}, which intern
+   * the rows' {@link SaleSetup} and {@link PoolUse} values. Most products of a pool have equal
+   * values, which then share one object.
    */
   private static final int MAX_KNOWN = 10_000;
 

@@ -28,34 +28,35 @@ import toystore.sales.order.checkout.WaitingList;
  * <em>draw</em> puts the early checkouts into a random order.
  *
  * <p>H2 stores only the numbers of the waiting checkouts, and a restart rebuilds the queues from
- * their records. The result must be exactly the same as on a running replica, because the journal
- * record of a draw includes the number of checkouts that take part in it.
+ * their records. The rebuilt queues must be exactly the same as those of a replica that kept
+ * running. Each replica counts the participants of a draw in its own queues, and writes that count
+ * into the draw's journal record. So different queues would give different journals.
  */
 public final class WaitingRoom implements WaitingList, JournalRows.Index {
 
   /**
-   * The name of the journal's value that serves as the version of all queues. The value is the
-   * number of the last record that added a waiting checkout, a turn or a draw.
+   * The name of a value in the journal's index that serves as the version of all queues. The value
+   * is the number of the last record that added a waiting checkout, a turn or a draw.
    */
   static final UUID REVISION = CheckoutIds.of("queue revision");
 
-  /** The name of the journal's list of the records of all draws. */
+  /** The name of a list in the journal's index. The list has the record numbers of all draws. */
   static final UUID DRAWS = CheckoutIds.of("draws");
 
   /** The queues by pool name. Empty queues are removed. */
   private final Map<String, PoolQueue> queues = new ConcurrentHashMap<>();
 
   /**
-   * Returns the name of the journal's value with the time of the last turn in a pool's queue, by
-   * the clock of the order log.
+   * Returns the name of a value in the journal's index. The value is the log time of the last turn
+   * in this pool's queue.
    */
   static UUID lastTurnIn(String pool) {
     return CheckoutIds.of("last turn", pool);
   }
 
   /**
-   * Returns the name of the journal's value that says how many times the pool had opened at its
-   * last draw.
+   * Returns the name of a value in the journal's index. The value says how many times this pool's
+   * sale had opened by the time of its last draw. A sale can be closed and opened again.
    */
   static UUID drawnOpeningsOf(String pool) {
     return CheckoutIds.of("openings", pool);
@@ -91,9 +92,9 @@ public final class WaitingRoom implements WaitingList, JournalRows.Index {
   }
 
   /**
-   * Returns whether the next journal record adds a checkout that is not early, to a queue in which
-   * other checkouts still await a draw. Such a checkout takes part in their draw, and is included
-   * in the count in the draw's record.
+   * Returns whether this record, which is about to be applied, adds a checkout that arrived after
+   * the opening but still takes part in the draw. That is the case if other checkouts in its queue
+   * still await the draw. The draw's record then counts this checkout among its participants.
    */
   boolean joinsDraw(JournalRecord record) {
     return record.entry() instanceof CheckoutEntry.Waiting(_, CheckoutRow checkout)
@@ -102,13 +103,14 @@ public final class WaitingRoom implements WaitingList, JournalRows.Index {
   }
 
   /**
-   * Takes checkouts out of a pending draw if the next journal record shows that they have not
-   * joined it, contrary to {@link #joinsDraw}. This can happen because a replica of release 1.1.0
-   * forgot such checkouts' part in the draw when it restarted.
+   * Corrects a wrong result of {@link #joinsDraw}: takes checkouts out of a pending draw if this
+   * record, which is about to be applied, shows that they do not take part in it. Such records come
+   * from release 1.1.0. When a replica of that release restarted, it forgot that checkouts which
+   * arrived after the opening had joined the draw.
    *
-   * <p>Two kinds of record show it. A turn does, because no turn is given while any checkout awaits
-   * a draw. A draw does if its count of participants is lower than the number of checkouts that
-   * await it.
+   * <p>Two kinds of record show that checkouts have not joined the draw. The first is a turn,
+   * because a leader gives no turn while any checkout of the queue awaits a draw. The second is a
+   * draw with fewer participants than the number of checkouts that await it in this replica.
    *
    * @return the numbers of the checkouts that get their positions in the order of arrival instead
    */

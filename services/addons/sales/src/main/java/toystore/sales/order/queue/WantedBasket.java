@@ -26,8 +26,9 @@ final class WantedBasket {
   volatile long endsBelow;
 
   /**
-   * The fate of a basket according to the sale setups of its products and pools, regardless of the
-   * stock. Its checkouts must expire, or must wait for the sale to open, or can be served.
+   * What happens to the checkouts that wait for a basket, according to the sale setups of its
+   * products and pools and regardless of the stock. They must expire ({@code ENDS}), must wait for
+   * the sale to open ({@code NOT_OPEN}), or can be served ({@code OPEN}).
    */
   enum Prospect {
     ENDS,

@@ -35,10 +35,10 @@ import toystore.protocol.api.SalesQuery;
  * Reads one page of the sales, refunds and payouts in a range of days, in the order in which they
  * happened.
  *
- * <p>A cursor consists of the numbers of orders and of journal records that have been scanned, and
- * of the end of both sequences when the first page was read. The list stops at that end, so it is
- * finite even while the store keeps selling. The cursor includes the hashes at that end, so a list
- * never continues across a restore.
+ * <p>A cursor says how many orders and journal records have been scanned. It also says how many of
+ * each the store had when the first page was read. The list stops at that point, so it is finite
+ * even while the store keeps selling. The cursor includes the running hashes at that point too, so
+ * a cursor is rejected if a restore has changed the listed history.
  */
 public final class BookingScan {
   private static final int MAX_ROWS = 1_000;
@@ -172,8 +172,9 @@ public final class BookingScan {
 
   /**
    * Adds a row for money that goes back to a buyer. The row is a refund, or, if {@code refund} is
-   * null, one of the two rows of a payout. These move the amount from the label {@code owed} to the
-   * label under which staff paid it.
+   * null, one of the two rows of a payout. The first row of a payout removes the amount from the
+   * payment label {@code owed}. The second adds it to the label under which staff paid it, such as
+   * cash.
    */
   private void addBack(
       Instant time,

@@ -27,12 +27,13 @@ import toystore.protocol.api.SalesQuery;
  * Reads one page of a report: it adds up the next orders, and the next cancellations in the
  * journal.
  *
- * <p>The rows are stored with an index for each block of rows. The scan checks the index of every
- * block, whatever range of days is asked for: wall clocks can go back, so the rows are not sorted
- * by time.
+ * <p>The orders and the journal records are grouped into blocks of consecutive rows. Each block has
+ * an index, which shows whether the block can contain rows of the requested days. The scan must
+ * check the index of every block, even for a short range of days, because wall clocks can go back
+ * and the rows are therefore not sorted by time.
  *
- * <p>A cursor consists of the numbers of orders and of journal records that have been scanned, and
- * of the running hashes of both sequences at that point.
+ * <p>A cursor says how many orders and journal records have been scanned, and contains the running
+ * hashes of both sequences at that point.
  */
 final class RevenueScan implements UnitCounter {
   private static final int MAX_LINES = 10_000;
@@ -123,10 +124,13 @@ final class RevenueScan implements UnitCounter {
   }
 
   /**
-   * Returns an upper bound for the time of the last archived order, since the store does not keep
-   * the times of archived orders. That order cannot be newer than the first order that is kept, nor
-   * than the journal record that placed it or came next after it. A record that a restore wrote is
-   * ignored, because it has no time of its own.
+   * Returns an upper bound for the time of the last archived order. The store does not keep the
+   * times of archived orders, so the bound is the earlier of two other times.
+   *
+   * <p>One is the time of the first order that is not archived. The other is the time of the
+   * journal record that placed the last archived order or, if no record placed it, of the first
+   * record after that order. If a restore wrote that record, its time is ignored, because such a
+   * record only copies the time of an earlier record.
    */
   private static long archivedUntilMs(OrderLog log, long archived) {
     long firstKeptMs = required(log.lookup().byNumber(archived), archived).placedAtMs();

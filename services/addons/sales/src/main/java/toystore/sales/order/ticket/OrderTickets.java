@@ -42,8 +42,9 @@ public final class OrderTickets {
     this.end = end;
     this.names = TicketIndex.ofOrder(order);
     long last = journal.value(names);
-    // The indexed value normally gives the newest cancellation. It is not set by cancellations from
-    // releases that had no tickets, so fall back to the list of all cancellations.
+    // The value "last" from the journal's index is normally the record number of the order's newest
+    // cancellation. Cancellations from releases without tickets did not set that value, so fall
+    // back to the list of all the order's cancellations.
     List<Long> found =
         last != 0 && last < end ? List.of(last) : list(OrderCancelled.indexId(order));
     OrderCancelled newest =
@@ -72,16 +73,16 @@ public final class OrderTickets {
   }
 
   /**
-   * Returns the ticket number from which on all tickets are cancelled, except those that were ever
-   * admitted. See {@link RefundRow#unusedFrom}.
+   * Returns a ticket number. Every ticket with this or a higher number is cancelled, unless it was
+   * ever admitted. See {@link RefundRow#unusedFrom}.
    */
   int unusedFrom() {
     return lastRefund == null ? remaining + 1 : lastRefund.unusedFrom();
   }
 
   /**
-   * Returns the ticket number from which on all tickets are cancelled. See {@link
-   * RefundRow#allFrom}.
+   * Returns a ticket number. Every ticket with this or a higher number is cancelled, even if it was
+   * admitted. See {@link RefundRow#allFrom}.
    */
   int allFrom() {
     return lastRefund == null ? remaining + 1 : lastRefund.allFrom();

@@ -105,11 +105,13 @@ public final class RefundRules {
   }
 
   /**
-   * Returns the request's refund details, with the payer corrected in one case. A refund that the
-   * shop does not pay, and that has no payment label, is normally booked under the label of its
-   * order. But an order from an exchange can have the label {@code free} although only the price
-   * difference was free. The buyer then gets real money back, so the refund is booked under {@code
-   * counter}.
+   * Returns the request's refund details, with the payment label corrected in one case.
+   *
+   * <p>If staff pay a refund and the request gives no payment label, the refund is normally booked
+   * under its order's label. But an order from an exchange can have the label {@code free} although
+   * the buyer paid for the old tickets, and only the price difference was free. The buyer then gets
+   * real money back. So this method sets the label {@code counter}, which stands for money that
+   * staff paid by an unspecified method.
    */
   private static RefundDetails detailsFor(BoughtOrder bought, RefundDetails asked) {
     Paid paid = bought.paid();
@@ -171,8 +173,9 @@ public final class RefundRules {
   }
 
   private CheckoutAnswer decide(JournalWriter writer, @Nullable Paid parts) {
-    // Check the label "once" before all other refusals, so that a client that repeats a refund
-    // learns that it has already been made.
+    // An order can have only one refund with each value of the field "once". Check this before all
+    // other reasons for a refusal, so that a client that repeats a refund learns that the refund
+    // has already been made.
     String once = details.once();
     if (once != null && journal.byKey(TicketIndex.withLabel(cancel.order(), once)) != null) {
       return refusal(Refusal.Reason.ALREADY_REFUNDED, 0);

@@ -118,8 +118,9 @@ public final class ReplicaTicketRoutes {
   }
 
   /**
-   * Returns the write whose proof must be checked, which only a replacement of a code has. An
-   * admission needs no proof, because a ticket's code is valid only for its own order.
+   * Returns the order and key of a request that may need a proof of its order, or null for any
+   * other request. Only the replacement of a code may need a proof. An admission or an undo needs
+   * none, because the scanned code is valid only for its own order.
    */
   private static ProofCheck.@Nullable Write write(TicketRequest request) {
     return request instanceof TicketRequest.Replace

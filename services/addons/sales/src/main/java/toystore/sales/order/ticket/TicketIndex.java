@@ -22,7 +22,10 @@ import toystore.protocol.api.AdmissionCount;
  * must not change.
  */
 public record TicketIndex(JournalBook journal) implements JournalRows.Index {
-  /** The name of the value that has the number of the record with the secret for ticket codes. */
+  /**
+   * The name of an index value: the number of the journal record that contains the secret for
+   * ticket codes.
+   */
   static final UUID SECRET = CheckoutIds.of("ticket secret");
 
   @Override
@@ -80,17 +83,19 @@ public record TicketIndex(JournalBook journal) implements JournalRows.Index {
   }
 
   /**
-   * Returns the name of the value that has the record number of the order's newest cancellation.
-   * Old cancellations without a {@link RefundRow} do not set this value.
+   * Returns the name of an index value: the record number of the order's newest cancellation. Old
+   * cancellations without a {@link RefundRow} do not set this value.
    */
   static UUID ofOrder(long order) {
     return CheckoutIds.of("tickets", Long.toString(order));
   }
 
   /**
-   * Returns the name of the list of a ticket's records: its admissions, undos and replacements, and
-   * a cancellation that listed it by its number. The name is derived from the order's name by
-   * arithmetic instead of by hashing, because one cancellation may look up a million tickets.
+   * Returns the name of the index list of one ticket's records. These are its admissions, undos and
+   * replacements, and a cancellation whose request listed the ticket by its number.
+   *
+   * <p>The name is computed from the result of {@link #ofOrder} by arithmetic, which is faster than
+   * hashing. One cancellation may look up a million tickets.
    */
   static UUID ofUnit(UUID ofOrder, int unit) {
     return new UUID(

@@ -45,10 +45,11 @@ public final class TicketRepetition {
   /**
    * Creates the task for the changes in {@code file}, which need not exist.
    *
-   * @param logsOriginals returns whether the store has the level {@link FeatureLevel#SAFE_RESCUES},
-   *     at which a repeated replacement gives the ticket the same code as the lost one did. Below
-   *     that level, the ticket gets yet another code. The level cannot rise while a host is
-   *     missing, and admissions must not wait for that
+   * @param logsOriginals returns whether the store has the feature level {@link
+   *     FeatureLevel#SAFE_RESCUES}. From that level on, repeating a lost replacement gives the
+   *     ticket the same code as the lost replacement did. Below it, the ticket gets a different new
+   *     code. The task also runs below that level if a request needs it, because the level cannot
+   *     rise while a host is down, and admissions must not wait for that host
    */
   public TicketRepetition(
       OrderLog log, OrderProposer proposer, Path file, Callable<Boolean> logsOriginals) {
@@ -60,8 +61,9 @@ public final class TicketRepetition {
   }
 
   /**
-   * Starts a leader task that repeats the changes as soon as the feature level lets replaced
-   * tickets keep their codes.
+   * Starts a background task of the leader that repeats the changes. The task waits for the feature
+   * level {@link FeatureLevel#SAFE_RESCUES}, so that each repeated replacement gives the same code
+   * as the lost one did.
    */
   public void start(LeaderTasks tasks) {
     tasks.repeat(

@@ -106,11 +106,13 @@ public final class TicketService {
   }
 
   /**
-   * Returns the step with the number of people that the ticket admits at the scanned door, which is
-   * 0 if the ticket is not valid there. The leader leaves the refusal of such a scan to the {@link
-   * TicketRules}, because only they can tell whether its key repeats an earlier successful scan.
+   * Returns the request's step, completed with the number of people that the ticket admits at the
+   * scanned door. That number is 0 if the ticket is not valid at this door. The leader does not
+   * refuse such a scan itself, because the scan may be a retry of an earlier successful scan. Only
+   * the {@link TicketRules} can tell that from its key.
    *
-   * <p>An undo is not checked, so that it still works after the pool has lost its door.
+   * <p>The step of an undo is returned unchanged, so that an undo still works after the pool has
+   * stopped admitting tickets.
    */
   private TicketStep atDoor(Found found) throws InterruptedException {
     TicketStep step = found.step();
@@ -229,8 +231,9 @@ public final class TicketService {
   }
 
   /**
-   * Returns the ticket as the client sees it. The answer to a scan shows only the scanned code and
-   * never the replacement, because the sender may have stolen the old code.
+   * Returns the ticket as the client sees it. The answer to a scan always shows the scanned code.
+   * If that code was replaced, the answer must not reveal the new code, because the sender may have
+   * stolen the old one.
    */
   private static Ticket view(
       TicketRequest request,

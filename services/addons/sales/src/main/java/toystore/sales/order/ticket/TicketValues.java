@@ -55,9 +55,9 @@ public final class TicketValues {
         left -= applyCancellation(journal, number);
       }
     }
-    // Lower the values until their sum does not exceed the unrefunded part of the order's total. If
-    // a ticket reaches 0 before it has lost its equal part, the next pass takes the rest from the
-    // other tickets.
+    // Lower the tickets' values until their sum does not exceed the unrefunded part of the order's
+    // total. Each pass divides the excess equally among the tickets that still have a value. A
+    // value cannot fall below 0, so some excess can remain for the next pass.
     for (long excess = sum() - left; excess > 0; excess = sum() - left) {
       IntStream.rangeClosed(1, order.quantity())
           .filter(unit -> of(unit) == 0)
