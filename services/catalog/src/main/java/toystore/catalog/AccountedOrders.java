@@ -19,15 +19,17 @@ import toystore.internal.stored.order.OrdersSince;
  * Remembers, while this catalog leads, which orders its stock accounts for. The stock <em>accounts
  * for</em> an order if it counts the units of this order as sold.
  *
- * <p>The order leader reports orders nearly sorted by number. So this class keeps the number {@link
- * #below}, below which the stock accounts for every order, and the few accounted orders with higher
+ * <p>The order leader reports new orders to the catalog almost in the sequence of their numbers. So
+ * this class needs to keep only two things: the number {@link #below}, below which the stock
+ * accounts for every order, and the few accounted orders that were reported early and have higher
  * numbers.
  */
 final class AccountedOrders {
   /**
-   * The maximum number of remembered orders after a gap in the order numbers. If there are more,
-   * the orders with the highest numbers are forgotten. {@link OrderComparison#closeGaps} later
-   * fetches them from the order leader and compares them with the stock.
+   * The maximum size of {@link #afterGap}, the set of accounted orders whose numbers are higher
+   * than that of an order that has not been reported yet. If the set grows larger, its highest
+   * numbers are dropped. {@link OrderComparison#closeGaps} later fetches the dropped orders from
+   * the order leader and compares them with the stock.
    */
   static final int MAX_AFTER_GAP = 100_000;
 

@@ -11,12 +11,13 @@ import toystore.internal.stored.catalog.ProductChanges;
 import toystore.internal.stored.catalog.SetupChange;
 
 /**
- * Checks a request that adds products or pools, or that sets a product's pools or a description,
- * before the leader proposes it. A new name must not look like an existing name, and the catalog
- * must not grow too large.
+ * Checks a request before the leader proposes it, if the request adds products or pools, sets a
+ * product's pools, or sets a description. A new name must not look like an existing name, and the
+ * catalog must not grow too large.
  *
- * <p>The replicated state machine cannot make these checks. Existing Raft logs contain changes that
- * would fail them, and replicas of an older release would still apply such changes.
+ * <p>These checks cannot run in the replicated state machine, because all replicas must get the
+ * same result for each entry. Existing Raft logs contain accepted changes that would fail the
+ * checks, and replicas of an older release do not make the checks at all.
  */
 final class AdditionChecks {
   private final LookalikeCheck lookalikes;

@@ -47,19 +47,20 @@ final class CatalogCommits {
   }
 
   /**
-   * Proposes a command, and publishes the products that the command changes. While the command
-   * commits, the caches of the front ends are told to drop the announced products. So a client
-   * waits for the commit or for the caches, whichever takes longer, and not for one after the
-   * other.
+   * Proposes a command, waits until it is applied, and publishes the products that it has changed.
+   * The caller <em>announces</em> the products that the command will probably change. The front
+   * ends drop these products from their caches in parallel with the commit, so that a client does
+   * not wait for the two steps one after the other.
    *
-   * <p>If the outcome is unknown, this method publishes nothing, and front ends may again cache the
-   * announced products in their last published state. This is safe even if the command is applied
-   * later, because no answer has described its effect yet. The catalog publishes the effect before
-   * it sends the first answer that describes this effect ({@link CatalogCommand.Result#visible}).
+   * <p>If the outcome of the command is unknown, this method publishes nothing, and front ends may
+   * again cache the old state of the announced products. This is safe even if the command is
+   * applied later, because no client has seen its effect yet. Before a later answer reveals the
+   * effect, the catalog publishes the products concerned ({@link CatalogCommand.Result#visible}).
    *
-   * <p>The catalog must be open ({@link CatalogOpening}), and must lead without interruption until
-   * the command is applied. If another catalog led during this time, it may have granted cache
-   * leases that this catalog does not know.
+   * <p>This method fails unless the catalog has waited out the cache leases of earlier leaders
+   * ({@link CatalogOpening}), and then leads without interruption until the command is applied. If
+   * another catalog led in between, it may have granted leases that this catalog does not know
+   * about.
    *
    * @param announced the names of the products that the command will probably change
    */
@@ -130,9 +131,12 @@ final class CatalogCommits {
   }
 
   /**
-   * Publishes the changes of commands that had an unknown outcome but were applied. Only {@link
-   * JournalMoveApplier#publishMissed} may call this method, and it holds a lock during the call.
-   * Without that lock, a second caller could return while the first caller is still publishing.
+   * Publishes all products if a command may have been applied after its proposer had stopped
+   * waiting for it. The changes of such a command are not published yet.
+   *
+   * <p>Only {@link JournalMoveApplier#publishMissed} may call this method, and it holds a lock
+   * during the call. Without that lock, a second caller could return while the first caller is
+   * still publishing.
    */
   void publishLate() throws Exception {
     if (unpublished) {

@@ -106,9 +106,11 @@ record CatalogLeader(
   }
 
   NodeStatus status() {
-    // In a store without further replicas, the catalog halts if it finds that the order log has
-    // lost changes. If several nodes share this process, the node is not ready until that check has
-    // passed. Otherwise a start could report success for a process that halts right afterwards.
+    // If a store has only one order replica and one catalog, both on the same host, the catalog
+    // halts when it finds that the order log has lost changes. If the catalog also shares its
+    // process with other nodes, it reports that it is ready only after it has ruled out such a
+    // loss. Otherwise the command that starts the store could report success for a process that
+    // halts right afterwards.
     boolean mayHalt =
         !comparison.hasRuledOutLoss() && SharedProcess.isActive() && replica.haltsAtLoss();
     boolean ready = opening.isReady() && !mayHalt;

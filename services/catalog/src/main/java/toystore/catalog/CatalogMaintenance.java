@@ -24,11 +24,11 @@ import toystore.settings.CatalogSettings;
 /**
  * Runs the periodic tasks of the catalog leader. The main tasks open and close sales at their
  * times, restock products, resolve doubtful holds, register metrics for new products, and delete
- * old holds that have ended. A hold is <em>doubtful</em> if the order leader has not reported its
- * outcome in time, so that the catalog must ask for it.
+ * old holds that have ended. A hold is <em>doubtful</em> if the order leader has not reported in
+ * time whether it was sold or released, so that the catalog must ask.
  *
- * <p>A follower runs only one task, which frees the memory of the product list for the first
- * import.
+ * <p>Only one task also runs on a follower. Each catalog replica of a new store loads a list of
+ * initial products from a file, and that task frees this list once the products are imported.
  */
 final class CatalogMaintenance implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(CatalogMaintenance.class.getName());
@@ -39,8 +39,9 @@ final class CatalogMaintenance implements AutoCloseable {
   private static final Duration CLOCK_INTERVAL = Duration.ofMillis(100);
 
   /**
-   * The time between two runs of a task that has no work. An idle task notices a new hold or a new
-   * sale time within this time.
+   * The longest time between two runs of {@link #clockTimer} or {@link #resolveTimer}. These timers
+   * slow down to this interval while they have no work, so they notice a new sale time or a new
+   * hold within this time.
    */
   private static final Duration REST = Duration.ofMillis(500);
 
@@ -55,9 +56,10 @@ final class CatalogMaintenance implements AutoCloseable {
   private static final Duration RESTOCK_PATIENCE = Duration.ofMillis(500);
 
   /**
-   * The time limit for a request that resolves doubtful holds. It is shorter than the time limit of
-   * the order leader for deciding the holds in its log. Otherwise, the order leader could refuse
-   * the request before this limit has passed, and the catalog would send the request again.
+   * The time limit for asking the order leader about doubtful holds. The order leader waits up to
+   * 10 s for its Raft log to decide these holds, and then answers with an error. This limit is
+   * shorter, because {@link LeaderClient} would send the request again if it had time left after
+   * that error.
    */
   private static final Duration RESOLVE_TIMEOUT = Duration.ofSeconds(9);
 
@@ -127,8 +129,9 @@ final class CatalogMaintenance implements AutoCloseable {
                     && state.products().isDue(clock.nowMs() + REST.toMillis()));
     clockTimer.start();
     every(settings.restockInterval(), "restocking", this::restock);
-    // This task turns off the refills that were the default before release 2.0.0. A store that
-    // never restocks skips it and leaves its products unchanged. An example is the temporary store
+    // Before release 2.0.0, products refilled automatically by default. This task turns refills off
+    // for the products that have them only because of that default. A store in which restocking is
+    // disabled skips the task, and leaves its products unchanged. An example is the temporary store
     // in which a backup is checked.
     if (settings.restockTo() > 0) {
       every(METRICS_INTERVAL, "ending default refills", operations.defaultRefills()::end);
@@ -212,8 +215,9 @@ final class CatalogMaintenance implements AutoCloseable {
             OrderCalls.RESOLUTIONS.with(new Hold.InDoubtBatch(doubtful)),
             Deadline.in(RESOLVE_TIMEOUT));
     if (outcomes.isEmpty()) {
-      // Records of the journal use all these holds. The order leader will send the stock changes of
-      // these records separately, and they end the holds.
+      // The answer is empty if each of these holds is used by a journal record, such as the
+      // reservation of a checkout. The order leader sends the stock changes of journal records in
+      // other calls, and the holds end when the catalog applies those changes.
       return;
     }
     operations.holds().hold(new Hold.Batch(List.of(), outcomes));

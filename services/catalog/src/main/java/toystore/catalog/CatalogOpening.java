@@ -36,8 +36,9 @@ final class CatalogOpening implements LeadershipListener {
   private static final long RETRY_MS = 200;
 
   /**
-   * The number of products without a sale setup that one Raft log entry of the first import
-   * contains. With the longest names, the entry still fits in one message between replicas.
+   * The most products in one Raft log entry of the import of a new store's initial products. Even
+   * with the longest names, such an entry fits in one message between replicas. Products with a
+   * sale setup need more room, so fewer of them fit ({@link #startOfPart}).
    */
   private static final int PART_SIZE = 2_000;
 
@@ -104,9 +105,10 @@ final class CatalogOpening implements LeadershipListener {
   }
 
   /**
-   * Waits for one full lease ({@link CacheSessions#untilOpen}), then opens. A catalog without
-   * products does not wait, because no cache can contain a product yet. A catalog also does not
-   * wait if the log says that all leases have ended.
+   * Waits for the length of one lease ({@link CacheSessions#untilOpen}), and then opens the
+   * catalog. A catalog without products does not wait, because no cache can contain a product yet.
+   * A catalog also does not wait if the earlier leader has recorded in the Raft log that all leases
+   * have ended.
    */
   private void open(CompletableFuture<Void> leadership, long leading) {
     try {
@@ -150,7 +152,8 @@ final class CatalogOpening implements LeadershipListener {
   }
 
   private synchronized void publishAndOpen(CompletableFuture<Void> leadership) {
-    // A catalog that was deposed while it waited must wait again if it leads again.
+    // Do not open if this catalog has lost the leadership during the wait for old leases. If it
+    // becomes leader again, it must repeat that wait.
     if (isCurrent(leadership)) {
       publisher.publishAtOnce(ProductViews.toPublish(state.products().all()));
       sessions.open();
@@ -160,8 +163,10 @@ final class CatalogOpening implements LeadershipListener {
   }
 
   /**
-   * Retries until the products are imported and have canonical names, or until another catalog
-   * leads. This method does not repeat a command that had an unknown outcome but was applied.
+   * Imports the initial products if the catalog has none, and normalizes product names that an
+   * older release has stored. Retries until both are done or another catalog leads. Each attempt
+   * first checks the state, so a command that timed out but was still applied is not proposed
+   * again.
    */
   private void prepareProducts(CompletableFuture<Void> leadership) throws InterruptedException {
     while ((state.isEmpty() || state.products().hasOldNames()) && isCurrent(leadership)) {
@@ -219,9 +224,9 @@ final class CatalogOpening implements LeadershipListener {
   }
 
   /**
-   * Lets cache sessions begin again after {@link #endSessions}. The log may contain a command that
-   * says that all leases have ended, but that this catalog has not applied yet. So this method does
-   * not trust the present state, and always adds a later command that allows leases.
+   * Lets cache sessions begin again after {@link #endSessions}. First it records in the Raft log
+   * that front ends may have leases. It does so even if the applied state already says this,
+   * because an earlier command that declares all leases ended may still be waiting to be applied.
    */
   void resumeSessions(CompletableFuture<Void> leadership) throws InterruptedException {
     allowLeases(leadership);
@@ -233,7 +238,7 @@ final class CatalogOpening implements LeadershipListener {
   }
 
   /**
-   * Once the catalog has products, frees the memory of the list for the first import. Leaders and
+   * Frees the list of a new store's initial products once they have been imported. Leaders and
    * followers call this method.
    */
   void releaseFirstProducts() {
@@ -273,14 +278,16 @@ final class CatalogOpening implements LeadershipListener {
                   choosesRefills && position == 0));
       end = position;
       if (end > 0) {
-        // Wait until H2 has this part. Otherwise the parts would fill the queue of rows that are
-        // not yet written to H2, and no entry could be applied while H2 writes them in one large
-        // transaction. On a busy machine, the leader would seem to hang.
+        // Wait until this part is written to H2 before proposing the next part. Otherwise the parts
+        // would fill the write-behind queue, and H2 would write them in one large transaction,
+        // during which no entry could be applied. On a busy machine, the leader would then seem to
+        // hang.
         var _ = state.persist().join();
       }
     }
     if (end == 0) {
-      // The JDK would load locale data to format a number, which would delay the start.
+      // Pass the count as a string. To format a number, the logger would load the JDK's locale
+      // data, which would delay the start.
       LOG.log(Level.INFO, "imported {0} products", Integer.toString(products.size()));
     }
   }

@@ -184,9 +184,9 @@ final class CatalogRoutes {
   }
 
   /**
-   * Confirms the leadership, and then commits all sale openings and closes that are due. A
-   * linearizable read of a product's full view needs both steps, because this view shows whether
-   * the sale is open.
+   * Confirms that this catalog still leads, and then commits the opening or closing of every sale
+   * whose time has come. A linearizable read of a product with all its fields needs both steps,
+   * because one of the fields says whether the sale is open.
    */
   private void awaitCurrentTimes() throws Exception {
     readCheck.await();
@@ -194,8 +194,9 @@ final class CatalogRoutes {
   }
 
   /**
-   * Returns a page of products in the short view, which has only name, price and quantity. This
-   * view has no field that could mark a product as unlisted, so the page omits unlisted products.
+   * Returns a page of products in the short view, which has only name, price and quantity. The page
+   * omits the products that the seller has hidden from buyers ({@code listed} is false), because
+   * the short view has no field that could mark them as hidden.
    */
   private Encoded<Data<List<ShortProduct>>> products(CatalogCalls.Listing listing)
       throws Exception {

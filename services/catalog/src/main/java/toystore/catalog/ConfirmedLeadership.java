@@ -11,10 +11,11 @@ import toystore.settings.CacheSettings;
 /**
  * Remembers the latest time at which this catalog was certainly still the leader. Thread-safe.
  *
- * <p>The catalog uses this time to grant cache leases without confirming its leadership for each
- * lease, which would cost a round trip to the other replicas. A new leader waits for the length of
- * one lease after it takes over. So a lease is safe if its length is counted from the remembered
- * time.
+ * <p>With this time, the catalog can grant a cache lease without first confirming its leadership,
+ * which would cost a round trip to the other replicas. It counts the lease from the remembered time
+ * instead of from the present, so the lease is a little shorter. This is safe: any new leader takes
+ * over after the remembered time and then waits for the length of one lease, so the lease has
+ * expired before the new leader serves.
  */
 final class ConfirmedLeadership {
   private final Ticker ticker;
@@ -41,9 +42,10 @@ final class ConfirmedLeadership {
   }
 
   /**
-   * Returns the time by which a lease must be shortened. This is the age of the last confirmation
-   * of leadership if that confirmation is recent. Otherwise this method confirms the leadership
-   * again and returns zero. The request for the lease must have arrived before this call.
+   * Returns the time to subtract from a new lease, so that the lease counts from the last
+   * confirmation of leadership. If that confirmation is recent ({@link #maxAge}), the result is its
+   * age. Otherwise this method confirms the leadership again and returns zero. Call it only after
+   * the front end's request for the lease has arrived.
    *
    * @param confirm confirms the leadership; it runs only if the last confirmation is not recent
    */
@@ -57,10 +59,13 @@ final class ConfirmedLeadership {
   }
 
   /**
-   * Returns the age below which a confirmation is recent, and so the limit for shortening a lease.
-   * It is at most a quarter of a lease. A front end asks for a renewal after a third of a lease. At
-   * least half of the remaining time, after the allowance for clock drift, must be left for that
-   * call.
+   * Returns the age up to which a confirmation of leadership is recent enough for granting a lease.
+   * The lease is shortened by the age of the confirmation, so two limits apply.
+   *
+   * <p>First, a lease may lose at most a quarter of its length. Second, the front end must still
+   * have time to renew the lease. It asks for the renewal after a third of the lease, which leaves
+   * two thirds, less the allowance for clock drift, for that call. The lease may lose at most half
+   * of this time.
    */
   private static Duration maxAge(CacheSettings cache) {
     Duration lease = cache.lease();

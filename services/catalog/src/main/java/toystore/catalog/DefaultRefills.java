@@ -21,9 +21,10 @@ import toystore.protocol.api.RestockPolicy;
  * Finds the products that refill automatically only because that was the default before release
  * 2.0.0, and turns their refills off. Thread-safe.
  *
- * <p>A product's row does not show whether its refills were chosen or are the old default, so this
- * class looks the choice up in the products' change history. A backup contains this history, so a
- * backup needs no flag that says whether the store was upgraded.
+ * <p>A product's row does not show whether a seller has chosen its refills or whether they are the
+ * old default. So this class searches the products' change history for the seller's choice. This
+ * also works after a restore, because a backup contains the change history. A backup therefore
+ * needs no flag that says whether the old defaults were already turned off.
  */
 final class DefaultRefills {
   private static final System.Logger LOG = System.getLogger(DefaultRefills.class.getName());
@@ -37,9 +38,9 @@ final class DefaultRefills {
   private final CatalogCommits commits;
 
   /**
-   * Edits of products take the read lock, and {@link #end} takes the write lock. So no edit can
-   * choose refills for a product after {@link #end} has found the default refills and before it has
-   * turned them off.
+   * Keeps edits of products, which take the read lock, from running during {@link #end}, which
+   * takes the write lock. Otherwise a seller could choose refills for a product just after {@link
+   * #end} has selected that product, and {@link #end} would undo the seller's choice.
    */
   private final ReadWriteLock editing = new ReentrantReadWriteLock();
 
@@ -74,9 +75,10 @@ final class DefaultRefills {
   }
 
   /**
-   * Turns off the default refills. The search runs once each time this catalog becomes leader,
-   * because such products can appear again. A restore can bring them back. A leader of release
-   * 2.0.0 can have added them before it learned the store's feature level.
+   * Turns off the refills of all products that have them only because of the old default. The
+   * search runs once in each period of leadership, because such products can appear again in two
+   * ways. A restore of an old backup can bring them back. And a leader that runs release 2.0.0
+   * still gives new products the old default until it has learned the store's feature level.
    */
   void end() throws Exception {
     CompletableFuture<Void> ended = endedIn;
@@ -106,8 +108,9 @@ final class DefaultRefills {
   }
 
   /**
-   * Returns the number of example toys at the start of a list of product names: 10 if the list
-   * begins with all ten toys in their order, otherwise 0.
+   * Returns how many names at the start of the list belong to the example toys that ship with the
+   * store. The result is 10 if the list begins with all ten toys in their original order, and
+   * otherwise 0.
    */
   static int toys(List<String> names) {
     return names.stream().limit(TOYS.size()).toList().equals(TOYS) ? TOYS.size() : 0;
@@ -121,8 +124,9 @@ final class DefaultRefills {
     List<ProductRow> all = state.products().all();
     var _ = state.persist().join();
     Set<String> chosen = state.file().changedNames("restock", RestockPolicy.AUTO);
-    // A seller can retire an example toy, and add another product under its name. That product
-    // takes the toy's position, but is not treated as a toy.
+    // A seller can retire an example toy, and then add a product with the same name. That product
+    // takes the toy's listing position, but must not be treated as a toy. The change history shows
+    // that it was added.
     Set<String> added = state.file().changedNames("action", ProductChanges.Action.ADD);
     int toys = toys(all.stream().map(ProductRow::name).toList());
     return all.stream()

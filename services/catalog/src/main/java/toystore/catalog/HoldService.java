@@ -24,8 +24,8 @@ import toystore.node.metrics.Meters;
  */
 final class HoldService {
   /**
-   * The age at which open holds become doubtful when a buyer is waiting for held units. It limits
-   * how long an undecided hold keeps that buyer waiting.
+   * The age at which open holds become doubtful when another purchase needs their units. That
+   * purchase stays undecided until the holds are sold or released, so this age limits its wait.
    */
   private static final long CONTENDED_MS = 1_000;
 
@@ -132,8 +132,9 @@ final class HoldService {
   }
 
   /**
-   * Applies a batch from the order leader, which has stock changes from the journal, released
-   * holds, and requests to hold baskets. Waits until the changes are published.
+   * Applies a batch from the order leader, and waits until readers see the changes. The batch
+   * contains the stock changes of new journal records, the ids of holds to release, and requests to
+   * hold baskets.
    */
   BasketHold.Answers baskets(BasketHold.Batch batch) throws Exception {
     doubtBeforeMs.accumulateAndGet(proposer.timeMs() - batch.ownedForMs(), Math::max);
@@ -141,9 +142,10 @@ final class HoldService {
     journal.observe(batch.moves());
     BasketHold.Answers answers = journal.follow(batch.moves(), batch.released(), batch.holds());
     if (answers.followed() > batch.moves().count()) {
-      // The stock reflects more records than the journal had when this call was sent. Either the
-      // call was delayed, or the files of the order replicas were replaced by an older copy. A new
-      // comparison with the order log finds out which.
+      // The catalog has applied more journal records than the order leader's journal contained when
+      // it sent this batch. Either the batch was delayed on its way, or the order replicas have
+      // lost records because their files were replaced by an older copy. Start a new comparison of
+      // the stock with the order log to find out which.
       onUnknownHold.run();
     }
     if (answers.answers().stream().anyMatch(BasketRules::isContended)) {
@@ -170,9 +172,13 @@ final class HoldService {
   }
 
   /**
-   * Deletes the ended holds that were requested before a time. Does nothing until the stock was
-   * compared with the order log. After the deletion, the comparison treats every hold from before
-   * this time as ended. So it would overlook old orders whose holds this catalog has never made.
+   * Deletes the ended holds that were requested before a time. Does nothing until the stock has
+   * been compared with the order log.
+   *
+   * <p>The comparison must come first because of what the deletion implies. Afterwards the catalog
+   * assumes that every hold from before that time has ended, even a hold that it never made. So the
+   * comparison would skip an old order with such a hold, and its units would never be counted as
+   * sold.
    */
   void prune(long beforeMs) throws Exception {
     if (!accounted.isCompared()) {

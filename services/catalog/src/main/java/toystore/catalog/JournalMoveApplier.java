@@ -31,9 +31,10 @@ final class JournalMoveApplier {
   private final AtomicInteger toldLevel = new AtomicInteger(FeatureLevel.BASE);
 
   /**
-   * Makes {@link #follow} and {@link #publishMissed} mutually exclusive. So a thread that holds the
-   * lock and has published all changes can be sure that readers see every move that was applied so
-   * far.
+   * Makes {@link #follow} and {@link #publishMissed} mutually exclusive. Both methods publish
+   * changed products, which means that they make them visible to readers. The lock ensures that,
+   * when a thread has finished publishing, no other thread has applied a move that readers cannot
+   * see yet.
    */
   private final ReentrantLock following = new ReentrantLock();
 
@@ -62,16 +63,17 @@ final class JournalMoveApplier {
       CatalogCommand.Result result = null;
       if (!holds.isEmpty()) {
         clock.advance();
-        // The first call of refusals only predicts the result, so that a batch that needs a log
-        // entry does not also pay for a confirmation of leadership. The second call, after that
-        // confirmation, decides.
+        // A refusal without a Raft log entry needs a confirmation of leadership, which costs a
+        // round trip. So first check cheaply whether all baskets would be refused. Only then let
+        // commits.refuse confirm the leadership and compute the refusals again. The second result
+        // is the one that is sent.
         if (released.isEmpty() && state.holds().refusals(moves, holds) != null) {
           result = commits.refuse(() -> state.holds().refusals(moves, holds));
         }
       }
-      // The answer reports the number of journal records whose moves readers see. A refusal without
-      // a log entry publishes no further moves, so it reports the number that the order leader
-      // sent.
+      // The answer tells the order leader for how many journal records readers already see the
+      // moves. If the baskets were refused without a Raft log entry, no new moves were applied. The
+      // answer then repeats the number of records that the order leader sent.
       long followed = moves.count();
       if (result == null) {
         result = commitBaskets(moves, released, holds);
@@ -115,9 +117,10 @@ final class JournalMoveApplier {
   }
 
   /**
-   * Publishes the changes of commands that had an unknown outcome but were applied, so that readers
-   * see these changes. Without this method, a restock could remain unpublished: a purchase would
-   * publish it, but clients do not buy a product that they see as out of stock.
+   * Lets readers see the changes of commands that were applied after their proposer had stopped
+   * waiting for them. Without this method, readers might never see such a restock. The next
+   * purchase of the product would make it visible, but clients do not buy a product that they see
+   * as out of stock.
    */
   void publishMissed() throws Exception {
     following.lockInterruptibly();
@@ -133,8 +136,8 @@ final class JournalMoveApplier {
   }
 
   /**
-   * Records the feature level in a page from the order leader. Keeps the highest level, because a
-   * delayed page may have a lower level than an earlier page.
+   * Remembers the feature level that the order leader has sent with a page of moves. Keeps the
+   * highest level so far, because a delayed page can arrive after a newer page with a higher level.
    */
   void observe(StockMove.Page moves) {
     toldLevel.accumulateAndGet(moves.featureLevel(), Math::max);

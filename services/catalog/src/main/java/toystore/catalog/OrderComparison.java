@@ -19,20 +19,23 @@ import toystore.node.rpc.LeaderClient;
 import toystore.replica.LeadershipListener;
 
 /**
- * Compares the stock with the order log. If the stock does not reflect an order, this class
- * <em>accounts for</em> the order: it makes the stock count the order's units as sold.
+ * Compares the stock with the order log, to find orders whose units the stock does not count as
+ * sold. This class then <em>accounts for</em> these orders: it makes the stock count their units as
+ * sold.
  *
  * <p>If the files of a catalog were replaced by an older copy, its stock does not reflect the
  * orders that were placed after the copy was made. If the catalog sold from that stock, it would
  * sell the same units twice. So a catalog that begins to lead first asks the order leader for all
  * orders that its stock might not reflect. The catalog repeats this comparison when the order
- * leader reports a hold that the catalog never made. If the order leader has not reported the order
- * with the next number after some time, the catalog requests this order and all later ones, and
- * continues to grant holds.
+ * leader reports a hold that the catalog never made. During a comparison, the catalog grants no
+ * holds, but it answers reads.
  *
- * <p>Until the first comparison is done, the catalog grants no holds, but it answers reads. If the
- * orders need more units than are on hand, the catalog records the difference as a
- * <em>shortfall</em>. Units that buyers return first reduce the shortfall, before any unit is on
+ * <p>In normal operation, the order leader reports each new order to the catalog. If the report of
+ * one order is still missing after some time, {@link #closeGaps} fetches this order and all later
+ * ones. The catalog continues to grant holds meanwhile.
+ *
+ * <p>If the missing orders need more units than are on hand, the catalog records the difference as
+ * a <em>shortfall</em>. Units that buyers return first reduce the shortfall, before any unit is on
  * hand again.
  */
 final class OrderComparison implements LeadershipListener {
@@ -42,9 +45,9 @@ final class OrderComparison implements LeadershipListener {
   private static final Duration PAUSE_IF_ARCHIVED = Duration.ofSeconds(10);
 
   /**
-   * The number of consecutive orders with ended holds that {@link #skipKnown} must find. An order
-   * leader always decides fewer purchases than this at the same time, because each front end sends
-   * at most two batches at once.
+   * An upper bound of the number of purchases that an order leader decides at the same time. The
+   * number is bounded because each front end sends at most two batches at once. {@link #skipKnown}
+   * relies on this bound.
    */
   static final int MAX_CONCURRENT_PURCHASES = 10_000;
 
@@ -105,8 +108,9 @@ final class OrderComparison implements LeadershipListener {
   }
 
   /**
-   * Retries until the stock has been compared, or until another comparison replaces this one. The
-   * end of a leadership does not stop this comparison: the next leadership starts another one.
+   * Runs the comparison, and retries until it has succeeded or another comparison has replaced it.
+   * The loop does not itself check whether this catalog still leads, because a change of leadership
+   * replaces the comparison.
    */
   private void compare(CompletableFuture<Void> compared) {
     try {
@@ -139,9 +143,10 @@ final class OrderComparison implements LeadershipListener {
   }
 
   /**
-   * Fetches the orders from {@link AccountedOrders#below} on, and accounts for them. Does nothing
-   * if {@link AccountedOrders#below} has changed since the last call, because the reports of the
-   * order leader are then still making progress.
+   * Fetches the orders whose reports from the order leader seem to be lost, and accounts for them.
+   * This method is called periodically. {@link AccountedOrders#below} is the first order that is
+   * not yet accounted for. If that number has changed since the last call, reports are still
+   * arriving, and this method does nothing. Otherwise it fetches all orders from that number on.
    */
   void closeGaps() throws Exception {
     long below = accounted.below();
@@ -249,16 +254,17 @@ final class OrderComparison implements LeadershipListener {
   }
 
   /**
-   * Skips the orders whose units the stock certainly counts as sold. Only the first start after an
-   * upgrade needs this method: the file of an older version does not say for which orders the stock
-   * accounts, and it would take long to compare every order.
+   * Skips the old orders that the stock certainly accounts for, so that the comparison need not
+   * fetch them. Only the first start after an upgrade needs this method. The H2 file of an older
+   * release does not record up to which order the stock is correct, and it would take long to
+   * compare every order.
    *
    * <p>The file might be an older copy, which lacks the newest orders. So this method searches
-   * backwards for {@link #MAX_CONCURRENT_PURCHASES} consecutive orders whose holds the catalog has
-   * ended. The catalog ended these holds before the copy was made. The order leader always decides
-   * fewer than {@link #MAX_CONCURRENT_PURCHASES} purchases at the same time, so it reports orders
-   * nearly in the order of their numbers. Therefore the copy also accounts for all orders with
-   * smaller numbers.
+   * backwards from the newest order for a run of {@link #MAX_CONCURRENT_PURCHASES} consecutive
+   * orders whose holds the file shows as ended. All orders before this run can be skipped, for the
+   * following reason. The order leader always decides fewer purchases than that at the same time,
+   * so it cannot report the whole run ahead of an earlier order. A file that has the whole run
+   * therefore also accounts for all earlier orders.
    *
    * @return whether any orders were skipped
    */

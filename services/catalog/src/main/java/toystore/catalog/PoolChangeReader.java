@@ -40,8 +40,9 @@ final class PoolChangeReader {
   }
 
   /**
-   * Returns the next page of changed rows. Before it returns, this method lets all readers see the
-   * rows in the page, so that no front end can show an older state than the order leader has got.
+   * Returns the next page of the pools and products that have changed since the order leader's last
+   * call. Before it returns, this method makes the returned states visible to all readers. So no
+   * front end can show an older state than the one that the order leader receives.
    */
   PoolChanges.Page poolChanges(PoolChanges.Since since) throws Exception {
     CompletableFuture<Void> leadership = commits.openLeadership();

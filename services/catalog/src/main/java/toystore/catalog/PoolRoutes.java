@@ -26,9 +26,9 @@ import toystore.settings.StoreConfig;
 /** The endpoints at which the catalog leader shows pools, to clients and to the order leader. */
 final class PoolRoutes {
   /**
-   * How long a read of pools waits for the first report of the queue lengths after this catalog
-   * began to lead. While any checkout waits in a queue, the order leader reports the lengths at
-   * shorter intervals than this.
+   * How long a read of pools waits for the lengths of their queues. Only the order leader knows
+   * these lengths, so a new catalog leader must wait for its first report. While any checkout waits
+   * in a queue, the order leader sends reports at shorter intervals than this.
    */
   private static final Duration LENGTHS_PATIENCE = Duration.ofSeconds(1);
 

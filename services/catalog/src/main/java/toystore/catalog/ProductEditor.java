@@ -72,13 +72,15 @@ final class ProductEditor {
       accounted.awaitCompared(CatalogProposer.TIMEOUT);
     }
     if (isSetup) {
-      // Wait for the feature level at which every replica checks a sale setup for risks. A replica
-      // of an older release would apply a change that this release refuses.
+      // The state machine checks a sale setup for risks, such as overselling. Wait until the
+      // feature level shows that all replicas make this check. Otherwise a replica of an older
+      // release would apply a change that the other replicas refuse.
       gate.await(this::checksSetupRisks, () -> "one runs an older version or does not answer");
     }
-    // With ownKey, the request is recorded under an id that is derived from the key and the user,
-    // so that different users can use the same key. The state machine looks for a repeated request
-    // under such an id only once the stock reflects at least one record of the journal.
+    // If ownKey is true, the request is recorded under an id that is derived from both the
+    // idempotency key and the user's name, so that different users can use the same key. The state
+    // machine recognizes a retry by such an id only after it has applied at least one journal
+    // record, which shows that all replicas support these ids. So ownKey stays false until then.
     boolean ownKey =
         identified
             && KeyIds.isShared(request.id())
@@ -125,8 +127,9 @@ final class ProductEditor {
   }
 
   /**
-   * Returns whether a change needs the feature level {@code SAFE_RESCUES}. It does if it can cause
-   * one of the {@link SetupRisks}, or if it gets a default value that this level introduces.
+   * Returns whether a change must wait for the feature level {@code SAFE_RESCUES}. This is so if
+   * the change could make a sale setup risky ({@link SetupRisks}), or if it depends on a default
+   * that this level has introduced, such as the closing time of a new evening.
    */
   private boolean isSetup(ProductChanges.Change change) {
     SetupChange setup = requireNonNullElse(change.terms(), SetupChange.NONE);

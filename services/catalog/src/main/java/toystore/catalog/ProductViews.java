@@ -31,9 +31,10 @@ import toystore.protocol.api.Product;
  */
 record ProductViews(AppliedProducts applied, ChangePublisher publisher) {
   /**
-   * A special version that marks a published product as never cached, so that readers get its
-   * applied state. It is the highest possible version. So the mark is published only once, after an
-   * invalidation of the caches, and no later state replaces it.
+   * A special version number that marks a product as never to be cached. If the published state has
+   * this version, readers get the applied state instead. The publisher accepts only increasing
+   * versions, and this is the highest possible one. So publishing the mark invalidates the caches
+   * one last time, and no later state replaces the mark.
    */
   private static final long UNCACHED = Long.MAX_VALUE;
 

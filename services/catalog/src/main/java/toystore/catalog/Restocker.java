@@ -68,8 +68,9 @@ final class Restocker {
           CatalogCommand.Restock.atLevel(journal.level(), proposer.timeMs(), wanted, MAX_RESTOCKED);
       List<ProductRow> empty = state.products().outOfStock(command::refills, MAX_RESTOCKED);
       if (!empty.isEmpty()) {
-        // Some products may be set to refill only because that was the default before release
-        // 2.0.0. The restock command cannot skip them, so their refills are turned off first.
+        // Before release 2.0.0, products refilled by default, and some products may still have that
+        // setting although no seller chose it. The restock command cannot tell them from the
+        // others, so turn their refills off first.
         defaultRefills.end();
         any |= restock(command, empty);
       }

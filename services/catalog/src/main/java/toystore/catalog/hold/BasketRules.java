@@ -63,9 +63,11 @@ public final class BasketRules {
    * Holds the whole basket or nothing. Each line and each pool gets a hold of its own. A repeated
    * request has no further effect.
    *
-   * @param level the feature level of the order log, which must be high enough to record the answer
-   * @param room limits the bytes that the lists of pools take in all answers of one command. The
-   *     size of the request does not limit them, because a basket names only products
+   * @param level the feature level of the order log. A basket with pools or sale times stays
+   *     undecided if the level is too low for them
+   * @param room limits the total size of the answers to one command. Each answer lists the pools of
+   *     its basket, whereas the request lists only products, so a small request can have large
+   *     answers
    */
   public static BasketHold.Answer hold(
       HoldRules.Inventory inventory, BasketHold basket, long timeMs, int level, ByteBudget room) {
@@ -118,8 +120,9 @@ public final class BasketRules {
 
   private static BasketHold.Granted grant(
       HoldRules.Inventory inventory, BasketHold basket, List<PoolShare> shares, long timeMs) {
-    // A product's version includes the versions of its pools. The pools are held first, so that the
-    // quote of each line has the version that the product has after the whole basket is held.
+    // The version that clients see for a product is a sum that includes the versions of its pools,
+    // and holding a pool raises the pool's version. So hold the pools first. The quote of each line
+    // then has the version that the product has after the whole basket is held.
     List<BasketHold.HeldPool> pools = new ArrayList<>();
     for (PoolShare share : shares) {
       ProductRow pool = requireNonNull(inventory.product(share.name()));
@@ -179,9 +182,10 @@ public final class BasketRules {
     if (problem != null) {
       return denied(problem);
     }
-    // If no journal record uses a basket, its holds can be released one by one, in any order. So
-    // the holds of its pools are checked too. If such a hold is open or has ended, the basket was
-    // held before and must not be held again.
+    // A basket that was held before must not be held again. The caller has checked the holds of its
+    // lines, but that is not enough: the holds of an unused basket can be released one by one, in
+    // any order. So also check the holds of its pools. If one of them is open or has ended, the
+    // basket was held before.
     for (int i = basket.lines().size(); i < demand.needs().size(); i++) {
       UUID id = CheckoutIds.line(basket.holdId(), i);
       if (inventory.openHold(id) != null || HoldRules.hasEnded(inventory, id)) {
@@ -229,8 +233,9 @@ public final class BasketRules {
   }
 
   /**
-   * Applies the moves of a page that were not applied yet, so that each move is applied once and in
-   * the order of the journal. Ignores a page that begins after a gap.
+   * Applies those moves of a page that were not applied yet, so that each move is applied once and
+   * in the order of the journal. Ignores the whole page if moves before its first move are still
+   * missing.
    *
    * @param followed the number of journal records whose moves were applied before
    * @param ordersBelow the stock already counts all orders with numbers below this value as sold
@@ -255,8 +260,9 @@ public final class BasketRules {
             pool.withSetup(Setups.calledOff(pool.saleSetup(), state, wallMs)).nextVersion(), false);
       }
     }
-    // A cancellation can arrive before the order leader's report that the hold of the cancelled
-    // order was sold. So count the order's units as sold before they are returned.
+    // A cancellation can arrive before the order leader has reported the order itself, so that the
+    // order's units are still only held. Count them as sold first, so that the cancellation can
+    // return them.
     OrdersSince.Sale order = move.cancelled();
     if (order != null
         && order.number() >= ordersBelow
@@ -269,9 +275,10 @@ public final class BasketRules {
       int units = move.moved(share.name(), share.units());
       ProductRow pool = poolOrNew(inventory, share.name());
       if (move.way().taken() > 0 && pool.saleSetup().calledOff() == CallOffState.DONE) {
-        // Buyers took units of a pool whose call-off is complete. So the pool was opened again, and
-        // this catalog has outdated files that lack that change. The pool stays closed, but loses
-        // its mark as called off, because the new orders need a new call-off.
+        // This move sells or reserves units of a pool that this catalog regards as called off. So a
+        // seller must have reopened the pool, and the catalog has outdated files that lack this
+        // change. Keep the pool closed, but remove its called-off state, because the finished
+        // call-off did not refund the new orders.
         pool = pool.withSetup(Setups.calledOff(pool.saleSetup(), null, 0));
       }
       if (settleOrReportMissing(inventory, move, lines + i)) {
@@ -323,12 +330,12 @@ public final class BasketRules {
   }
 
   /**
-   * Returns the product with the pools that a move has recorded for it. A catalog with outdated
-   * files may not know that the product has joined a pool, and would then sell it without regard to
-   * the pool's stock.
+   * Returns the product with its list of pools replaced by {@code uses}, the pools that it used
+   * according to a move. A catalog with outdated files may not know that the product has joined a
+   * pool, and would otherwise sell it without regard to the pool's stock.
    *
-   * <p>A move without pools leaves the product's pools unchanged, because its hold may have been
-   * made before the product joined them.
+   * <p>If {@code uses} is empty, the product keeps its pools, because the hold of the move may have
+   * been made before the product joined them.
    */
   private static ProductRow withRecordedPools(
       HoldRules.Inventory inventory, ProductRow product, List<PoolUse> uses) {

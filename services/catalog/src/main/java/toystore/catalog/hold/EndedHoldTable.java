@@ -14,8 +14,8 @@ import toystore.replica.RecordTable;
  * released.
  *
  * <p>An <em>install</em> is the transfer of another replica's state to a replica that has fallen
- * too far behind. It writes to this table page by page, ahead of the applied entries of the Raft
- * log.
+ * too far behind. An install writes to this table page by page. So the table can contain holds that
+ * were ended by Raft log entries that this replica has not applied yet.
  */
 public final class EndedHoldTable {
   private static final RecordTable<EndedHold> TABLE =
@@ -24,11 +24,12 @@ public final class EndedHoldTable {
   private EndedHoldTable() {}
 
   /**
-   * Writes holds that have ended. The table might already contain some of them, because an
-   * interrupted install has written them, or because the log has applied their entries during an
-   * install. A hold cannot be in the table yet if its log index is higher than the highest log
-   * index in the table. Such a hold is inserted without a lookup, because a lookup costs as much as
-   * the insert.
+   * Writes holds that have ended. The table might already contain some of them, in two cases: an
+   * interrupted install has written them, or this replica has received them both from a running
+   * install and from the Raft log. So a hold is normally written with a MERGE.
+   *
+   * <p>A hold whose log index is higher than all those in the table cannot be in the table yet. It
+   * is written with a plain INSERT, because the lookup of a MERGE would double the cost.
    */
   public static void write(Connection transaction, List<EndedHold> ended) throws SQLException {
     long lastPresent = lastLogIndex(transaction);

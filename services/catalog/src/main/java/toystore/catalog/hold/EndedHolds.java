@@ -11,9 +11,12 @@ import toystore.replica.NewIdFilter;
 
 /**
  * The holds that have ended, because they were settled (sold or reserved) or released. H2 contains
- * nearly all of these holds, and memory contains those that are not written yet. For most holds
- * that have not ended, a filter of ids makes a query to H2 unnecessary. The lock of {@code
- * CatalogState} guards this object, except for {@link #persisted} and {@link #find}.
+ * nearly all of these holds, and memory contains those that are not written yet. Most lookups are
+ * for new holds, which have not ended. An in-memory filter ({@link NewIdFilter}) recognizes most
+ * new ids without a query to H2.
+ *
+ * <p>The lock of {@code CatalogState} guards this object, except for {@link #persisted} and {@link
+ * #find}.
  */
 public final class EndedHolds {
   /**
@@ -39,7 +42,7 @@ public final class EndedHolds {
     this.ids = NewIdFilter.beyond(NewIdFilter.in(database, "ended_holds", "hold_id"), RECENT_IDS);
   }
 
-  /** Whether an entry before the given index ended this hold. */
+  /** Returns whether a Raft log entry before the given index ended this hold. */
   public boolean endedBefore(UUID holdId, long logIndex) {
     if (unwritten.containsKey(holdId)) {
       return true;
@@ -48,8 +51,8 @@ public final class EndedHolds {
       return false;
     }
     return database.readForLog(connection -> {
-      // A running state transfer from another replica might have written holds that were ended by
-      // later entries.
+      // Check the log index too. A running state transfer from another replica may already have
+      // written holds that were ended by later entries, and these must not count yet.
       EndedHold hold = EndedHoldTable.find(connection, holdId);
       return hold != null && hold.logIndex() < logIndex;
     });

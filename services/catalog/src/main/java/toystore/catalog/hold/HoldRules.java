@@ -82,8 +82,8 @@ public final class HoldRules {
    * be open already. Changes nothing.
    */
   public static Hold.@Nullable Answer refusal(Inventory inventory, Hold wanted) {
-    // A hold from before the prune horizon may have ended and been deleted. If it were granted
-    // again, its stock would be counted twice.
+    // This check also refuses a hold that is older than the prune horizon. Such a hold may have
+    // ended and then been deleted, and granting it again would take its units twice.
     if (hasEnded(inventory, wanted.holdId())) {
       return new Hold.AlreadyEnded();
     }
@@ -157,9 +157,10 @@ public final class HoldRules {
 
   /**
    * Returns the product with this name, or a new row without stock if the catalog does not have it.
-   * A catalog whose files were replaced by an older copy may lack a product that was sold. The
-   * catalog must not invent stock for this product, so the new row does not refill once all
-   * replicas are upgraded.
+   * A catalog whose files were replaced by an older copy may lack a product that was sold. The new
+   * row has automatic refills turned off, because the catalog must not invent stock for an unknown
+   * product. The exception is a store that may still have replicas of an older release ({@link
+   * Inventory#upgraded}), which cannot store that setting.
    */
   static ProductRow productOrNew(Inventory inventory, String name, long priceCents) {
     ProductRow product = inventory.product(name);

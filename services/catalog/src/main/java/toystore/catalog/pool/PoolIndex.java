@@ -127,8 +127,8 @@ public final class PoolIndex {
    * Returns the next page of changed rows for a reader that keeps a copy of the shared rows.
    *
    * @param epochs creates the epoch; it is called only for the first page that this index returns
-   * @param all looks up any row by name, for the rows that the reader asks for and that are not
-   *     shared
+   * @param all looks up any row by name. The reader can also ask for specific products that are not
+   *     shared, and this index does not contain them
    */
   public PoolChanges.Page page(
       PoolChanges.Since since, Supplier<UUID> epochs, Function<String, @Nullable ProductRow> all) {

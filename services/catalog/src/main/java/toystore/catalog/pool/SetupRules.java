@@ -178,8 +178,9 @@ public final class SetupRules {
 
   /**
    * Returns a description of how a change of a product's pools could oversell a pool, or null if it
-   * cannot ({@link UsesChange#risk}). This is the only risk that the catalog checks in a Raft log
-   * entry from before feature level 8. A retired pool sells nothing, so a product may leave it.
+   * cannot ({@link UsesChange#risk}). Raft log entries from before feature level 8 get only this
+   * check, and later entries get {@link #newRisks} instead. The check ignores retired pools that
+   * the product used before, because a retired pool sells nothing and cannot be oversold.
    */
   public @Nullable String risk(ProductRow before, ProductRow after) {
     List<PoolUse> from =

@@ -23,10 +23,10 @@ import toystore.protocol.api.SaleState;
  * @param own the product's own row
  * @param quantity the units that can be bought: the minimum of the product's own units on hand and
  *     the units for which each pool has stock
- * @param version the sum of the own row's version, the versions of the pools, and the version
- *     offset in the sale setup. So the version grows with each change of a pool, although the
- *     product's row is not written. The offset keeps the sum from jumping when the product gets
- *     other pools
+ * @param version the <em>combined version</em>, which clients see. It is the sum of the own row's
+ *     version, the versions of the pools, and an offset that is stored in the sale setup. So it
+ *     grows whenever one of the pools changes, without a write to the product's row. When the
+ *     product's list of pools changes, the offset is adjusted so that the sum stays the same
  * @param unsold the quantity if all holds and reservations were released
  */
 public record EffectiveProduct(
@@ -60,8 +60,8 @@ public record EffectiveProduct(
   }
 
   /**
-   * Returns the product's row with other pools. The version offset is adjusted so that the combined
-   * version stays the same.
+   * Returns the product's row with its list of pools replaced by {@code uses}. The version offset
+   * is adjusted so that the combined version stays the same.
    */
   public static ProductRow withUses(
       ProductRow own, List<PoolUse> uses, Function<String, @Nullable ProductRow> rows) {

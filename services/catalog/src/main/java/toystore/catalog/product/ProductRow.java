@@ -13,9 +13,11 @@ import toystore.protocol.api.RestockPolicy;
 
 /**
  * A product or a pool, and its own stock. The constructor enforces {@code stocked = onHand + held +
- * reserved + sold} and that no quantity is negative. The fields that are annotated with {@link
- * Added}, which older releases lack, are null while they have their default values, so that
- * replicas of different releases have equal rows during an upgrade.
+ * reserved + sold} and that no quantity is negative.
+ *
+ * <p>Older releases lack the fields that are annotated with {@link Added}. The constructor stores
+ * the default value of such a field as null, so that replicas of old and new releases have equal
+ * rows during an upgrade.
  *
  * @param position the position of the product in listings. A retired product is in no listing. It
  *     stores {@code -1 - formerPosition}, so that it gets its former position back if it is added
@@ -104,8 +106,9 @@ public record ProductRow(
   }
 
   /**
-   * Returns whether this product uses pools or has sale times. Only the rules for baskets check
-   * these, so a purchase of such a product must be held as a basket.
+   * Returns whether this product uses pools or has sale times. The rules for simple holds check
+   * neither of these. So even a purchase of only this product must request its hold as a basket
+   * with one line.
    */
   public boolean needsBasket() {
     return terms != null
@@ -189,7 +192,10 @@ public record ProductRow(
     return copyWith(name, -1 - listingPosition(), priceCents, version + 1, shortfall);
   }
 
-  /** Ends the retirement, and keeps the version. */
+  /**
+   * Returns this retired product put back on sale, at a new price and at its former position. The
+   * version does not change.
+   */
   public ProductRow sellAgain(long newPriceCents) {
     return copyWith(name, listingPosition(), newPriceCents, version, shortfall);
   }
@@ -260,13 +266,14 @@ public record ProductRow(
   }
 
   /**
-   * Holds units that a buyer already has, but for which this catalog has no hold. If too few units
+   * Makes up for a hold that this catalog lacks because its files were replaced by an older copy. A
+   * buyer has already bought or reserved the units, so this method cannot refuse. If too few units
    * are on hand, the missing units are added to {@code stocked}.
    *
    * @param soldVersion the product version in the order; clients may have seen it, so the returned
    *     row has a greater version
-   * @param asShortfall whether the missing units are also added to the shortfall, which replicas of
-   *     older releases do not do
+   * @param asShortfall whether the missing units are also added to the shortfall. It is false while
+   *     replicas of older releases may run, because they record no shortfall
    */
   public ProductRow holdLate(int quantity, long soldVersion, boolean asShortfall) {
     long taken = Math.min(onHand, quantity);

@@ -25,18 +25,22 @@ import toystore.internal.stored.catalog.Stock;
 /** Reads the products of a backup for a catalog that is being restored. */
 public final class CatalogBackup implements OtherCatalogs {
   /**
-   * The number that a restore adds to the version of each product. After the backup, clients may
-   * have seen later versions, with other quantities than the restored store will have, so these
-   * versions must not be used again. The first command after the restore also raises the versions,
-   * based on the wall clock ({@link CatalogStateMachine#isJustRestored}). This number skips the
-   * used versions even if that clock is wrong.
+   * The number that a restore adds to the version of each product, so that no version is used
+   * twice. Between the backup and the restore, clients may have seen later versions, and the
+   * restored store must not use these for other quantities.
+   *
+   * <p>The first command after the restore raises the versions a second time, to a number that
+   * comes from the wall clock ({@link CatalogStateMachine#isJustRestored}). This constant ensures
+   * that the used versions are skipped even if that clock is wrong.
    */
   public static final long VERSIONS_AFTER_BACKUP = 1_000_000_000;
 
   private final Path directory;
   private @Nullable ChangesFile changes;
 
-  /** Creates a source that opens no file yet. */
+  /**
+   * Creates a reader for the backup in a directory. The files are opened only when they are read.
+   */
   public CatalogBackup(Path directory) {
     this.directory = directory;
   }
@@ -82,9 +86,11 @@ public final class CatalogBackup implements OtherCatalogs {
 
   /**
    * Returns the next page of the products' change history. The backup's file can only be read
-   * sequentially, so it stays open between calls. A backup of format 1 does not contain the ids of
-   * the requests, so a request from before the backup has an effect again if it is repeated after
-   * the restore.
+   * sequentially, so it stays open between calls.
+   *
+   * <p>A backup of format 1 does not contain the ids of the requests. After the restore of such a
+   * backup, the catalog cannot recognize a retry of an earlier request, and applies it a second
+   * time.
    */
   @Override
   public List<ProductChangeRow> changes(String member, long after, long maxLogIndex)

@@ -58,11 +58,12 @@ public final class CatalogRecovery implements ReplicaRecovery.Reconciliation<Cat
   }
 
   /**
-   * Returns the products and pools with a stock that reflects exactly these sales and has no open
-   * holds.
+   * Returns the products and pools with their stock recomputed, so that it reflects exactly these
+   * sales and has no open holds.
    *
    * @param known the rows that the catalog has
-   * @param followed the number of journal records that these rows reflect
+   * @param followed the number of journal records whose stock changes the rows in {@code known}
+   *     already include
    */
   public static List<ProductRow> recounted(
       List<ProductRow> known, long followed, RecoveryFiles.Sales sales, Consumer<String> warnings) {
@@ -90,9 +91,9 @@ public final class CatalogRecovery implements ReplicaRecovery.Reconciliation<Cat
     new TreeMap<>(sales.uses())
         .forEach((name, uses) -> {
           ProductRow product = requireNonNull(rows.get(name));
-          // The journal record of the product's last sale lists the pools that the product used
-          // then. Adopt them only if the catalog has not applied that record. Otherwise the catalog
-          // already has these pools, or a newer list.
+          // The journal record of the product's last sale lists the pools that the product used at
+          // that time. Give the product these pools only if the catalog has not applied that
+          // record. If it has, its own list of pools is the same or newer.
           if (uses.number() >= followed
               && !Set.copyOf(uses.pools()).equals(Set.copyOf(product.saleSetup().uses()))) {
             rows.put(name, EffectiveProduct.withUses(product, uses.pools(), rows::get));

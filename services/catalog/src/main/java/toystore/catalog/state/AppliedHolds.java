@@ -43,9 +43,9 @@ public final class AppliedHolds {
   }
 
   /**
-   * Returns the refusals that these requests for holds would get if they were applied now. Returns
-   * null if any hold would be granted, or if no command has been applied since a restore. Changes
-   * nothing.
+   * Returns the refusals that these requests for holds would get if they were applied now. Changes
+   * nothing. Returns null if the requests need an entry in the Raft log. This is so if any hold
+   * would be granted, or if the catalog was just restored and has not applied a command since.
    */
   public CatalogCommand.@Nullable Result refusals(List<Hold> holds) {
     synchronized (lock) {
@@ -54,10 +54,12 @@ public final class AppliedHolds {
   }
 
   /**
-   * Returns the refusals that these baskets would get if they were applied now. Returns null if any
-   * basket would be held, or if no command has been applied since a restore. Also returns null
-   * unless {@code moves} has no stock changes to apply and the stock reflects exactly as many
-   * journal records as {@code moves} reports. Changes nothing.
+   * Returns the refusals that these baskets would get if they were applied now. Changes nothing.
+   *
+   * <p>Returns null if the requests need an entry in the Raft log. This is so if any basket would
+   * be held, or if the catalog was just restored and has not applied a command since. It is also so
+   * if the stock is not in step with the journal: {@code moves} contains stock changes, or it
+   * reports a journal length other than the number of records that the catalog has applied.
    */
   public CatalogCommand.@Nullable Result refusals(StockMove.Page moves, List<BasketHold> baskets) {
     synchronized (lock) {
@@ -88,8 +90,9 @@ public final class AppliedHolds {
   }
 
   /**
-   * Returns those of the given sales whose hold has not ended. Leaves out the orders that a record
-   * of the journal has placed, because the catalog learns of them from the journal.
+   * Returns those of the given sales whose hold has not ended. Leaves out the orders that come from
+   * a journal record, such as the confirm of a checkout. The catalog counts their units as sold
+   * when it applies that record.
    */
   public List<OrdersSince.Sale> notEnded(List<OrdersSince.Sale> sales) {
     synchronized (lock) {

@@ -140,7 +140,10 @@ public final class AppliedProducts {
     }
   }
 
-  /** Returns at most {@code limit} matching products that refill and have nothing on hand. */
+  /**
+   * Returns at most {@code limit} products that refill automatically, have nothing on hand, and
+   * pass the predicate.
+   */
   public List<ProductRow> outOfStock(Predicate<ProductRow> wanted, int limit) {
     synchronized (lock) {
       return table.outOfStock(wanted, limit);
@@ -179,7 +182,10 @@ public final class AppliedProducts {
     }
   }
 
-  /** Whether {@link CatalogCommand.Rename} would change names that an older version stored. */
+  /**
+   * Returns whether an older release has stored names that are not normalized, and that {@link
+   * CatalogCommand.Rename} would change.
+   */
   public boolean hasOldNames() {
     synchronized (lock) {
       return !table.canonicalNames().isEmpty();
@@ -187,10 +193,11 @@ public final class AppliedProducts {
   }
 
   /**
-   * Returns the counters by which a reader can tell whether any product was edited since its last
-   * read ({@link CatalogEdits.Mark}).
+   * Returns the current counts of edits and of recorded changes ({@link CatalogEdits.Mark}). A
+   * reader compares two such marks to find out whether any product was edited in between.
    *
-   * @param process identifies this run of the catalog, because the count of edits is not stored
+   * @param process the id of this catalog process. The edits are counted only in memory, so the
+   *     counts of different processes cannot be compared
    */
   public CatalogEdits.Mark mark(UUID process) {
     synchronized (lock) {
@@ -202,8 +209,8 @@ public final class AppliedProducts {
    * Returns the rows that have changed, other than by a sale, since a reader's last read. Returns
    * all rows if {@code count} is -1, or if all rows were replaced since that read.
    *
-   * @param count the count of edits in the {@link #mark} that this process returned at the reader's
-   *     last read, or -1
+   * @param count the count of edits in the {@link #mark} of the reader's last read, or -1 if the
+   *     reader has no mark from this process
    */
   public CatalogEdits editsAfter(UUID process, long count) {
     CatalogEdits.Mark mark;

@@ -48,14 +48,14 @@ public sealed interface CatalogCommand extends CborRecord {
   long timeMs();
 
   /**
-   * Imports a part of the products with which a catalog starts for the first time. Has no effect if
-   * an earlier import is complete.
+   * Imports one part of a new store's initial products. The parts are imported in reverse order, so
+   * the part with position 0 completes the import. Has no effect if an earlier import is complete.
    *
    * @param total the number of products in all parts together
-   * @param position the position of the first product of this part. The part with the last products
-   *     is the first to be imported, and the part with position 0 completes the import
+   * @param position the listing position of the first product of this part
    * @param recordsRefills whether to add an entry to the change history for each product that
-   *     refills automatically, to record that the product file chose this. Only the part that
+   *     refills automatically. The entry shows that the seller's product file chose the refills, so
+   *     that the catalog does not turn them off as a default of an old release. Only the part that
    *     completes the import sets this flag
    */
   @CborTag(9)
@@ -80,7 +80,8 @@ public sealed interface CatalogCommand extends CborRecord {
   /**
    * One product or pool of an import.
    *
-   * @param restock null means that the product refills automatically, which old log entries rely on
+   * @param restock the restock policy. Null means that the product refills automatically, because
+   *     old log entries lack this field and that was the default then
    * @param terms the sale setup, or null if the product has none
    */
   record Line(
@@ -116,9 +117,10 @@ public sealed interface CatalogCommand extends CborRecord {
   }
 
   /**
-   * Gives all products their canonical names ({@link toystore.internal.text.ProductName}). Older
-   * versions of the catalog stored names in other forms, and their log entries contain these names.
-   * So the names must change at the same entry on all replicas.
+   * Normalizes the names of all products ({@link toystore.internal.text.ProductName}). Older
+   * releases stored names that are not normalized, and their log entries refer to products by these
+   * names. So the renaming is a command of its own, which all replicas apply at the same position
+   * in the Raft log.
    */
   @CborTag(11)
   record Rename(long timeMs) implements CatalogCommand {}
@@ -203,18 +205,18 @@ public sealed interface CatalogCommand extends CborRecord {
    * Changes products as a person has requested ({@link ProductChanges}).
    *
    * @param id the id of the request; a repeated request has no further effect
-   * @param ownKey whether the request's key is private to the user. The request is then recorded
-   *     under an id that is derived from {@code id} and {@code user}
+   * @param ownKey whether the request is recorded under an id that is derived from both {@code id}
+   *     and {@code user}, so that other users can use the same idempotency key
    * @param wallMs the time of the leader's wall clock if a change sets a sale setup, otherwise null
    * @param safeDefaults whether omitted fields get the defaults of {@link
-   *     FeatureLevel#SAFE_DEFAULTS}; false in entries from before that level. The leader sets this
-   *     flag instead of filling the defaults into the changes, so that a repeated request still
-   *     equals the first request
+   *     FeatureLevel#SAFE_DEFAULTS}; false in entries from before that level. The leader does not
+   *     fill these defaults into the changes, because a retry is recognized only if its changes
+   *     equal the recorded ones
    * @param mayOversell the names of the products and pools for which the user accepts a risk of
    *     overselling, or null
-   * @param judged whether the result is checked for {@link
-   *     toystore.internal.stored.catalog.SetupRisks}, and new pools get the defaults of {@link
-   *     FeatureLevel#SAFE_RESCUES}
+   * @param judged whether the rules of {@link FeatureLevel#SAFE_RESCUES} apply: the resulting sale
+   *     setups are checked for {@link toystore.internal.stored.catalog.SetupRisks}, and new pools
+   *     get the defaults of that level
    */
   @CborTag(13)
   record Edit(
@@ -257,7 +259,10 @@ public sealed interface CatalogCommand extends CborRecord {
       return new Restock(timeMs, wanted, limit, true, level >= FeatureLevel.SAFE_RESCUES);
     }
 
-    /** Whether this command refills a product that has nothing on hand. */
+    /**
+     * Returns whether this command would refill the given sold-out product, and not skip it for its
+     * held or reserved units.
+     */
     public boolean refills(ProductRow product) {
       return (!skipsHeld || product.held() == 0)
           && (!skipsReserved || product.reservedUnits() == 0);
@@ -297,9 +302,8 @@ public sealed interface CatalogCommand extends CborRecord {
    * for leases to expire if its predecessor has ended all of them.
    *
    * @param endedInTerm the term of the leader that has ended all leases and grants no more, or 0 if
-   *     front ends may have leases again. If the command is logged in another term, the leases do
-   *     not count as ended, because the proposer cannot know which leases other leaders have
-   *     granted
+   *     front ends may have leases again. If the command's log entry has a different term, the
+   *     leases do not count as ended, because another leader may have granted leases in between
    */
   @CborTag(12)
   record Leases(long timeMs, long endedInTerm) implements CatalogCommand {
@@ -316,9 +320,9 @@ public sealed interface CatalogCommand extends CborRecord {
    * Records how long a cache lease can last, and so how long the next leader must wait for the
    * leases to expire.
    *
-   * @param term the term of the leader that has waited until all earlier leases expired. The
-   *     command has no effect if it is logged in another term, because the proposer cannot know
-   *     which leases other leaders have granted
+   * @param term the term of the proposing leader, which has already waited until the leases of
+   *     earlier leaders expired. If the command's log entry has a different term, the command has
+   *     no effect, because another leader may have granted longer leases in between
    */
   @CborTag(19)
   record LeaseLength(long timeMs, long term, long lengthMs) implements CatalogCommand {}

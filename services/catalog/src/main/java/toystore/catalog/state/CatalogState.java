@@ -72,9 +72,9 @@ public final class CatalogState implements ReplicatedState {
   }
 
   /**
-   * Writes a line to the request log for each sale in the Raft log entries after an index. Earlier
-   * entries are left out, because a node applies them again when it starts, and their lines would
-   * look like new sales.
+   * Turns on the request log for sales. From then on, each sale in a Raft log entry after {@code
+   * afterIndex} writes a line to it. Earlier entries are left out, because a node replays them when
+   * it starts, and their lines would look like new sales.
    */
   public synchronized void logTo(RequestLog log, long afterIndex) {
     state.logTo(log, afterIndex);
@@ -216,7 +216,7 @@ public final class CatalogState implements ReplicatedState {
     var _ = writer.install(position, List.of(whole, time)).join();
   }
 
-  /** Whether the first import of products is still incomplete. */
+  /** Returns whether the import of a new store's initial products is still incomplete. */
   public synchronized boolean isEmpty() {
     return !state.isImported();
   }

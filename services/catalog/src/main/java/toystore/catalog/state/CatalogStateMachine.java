@@ -47,9 +47,9 @@ public final class CatalogStateMachine {
   public static final long RESTORED_HORIZON_MS = 1;
 
   /**
-   * The factor that turns a time in milliseconds into a product version after a restore. No product
-   * changes more often than this in a millisecond, so the result is higher than any earlier
-   * version.
+   * After a restore, all product versions are raised to the current time in milliseconds multiplied
+   * by this factor. No product changes more than this many times in a millisecond, so the new
+   * version is higher than any version before the restore.
    */
   private static final long VERSIONS_PER_MS = 1_000;
 
@@ -244,9 +244,10 @@ public final class CatalogStateMachine {
   }
 
   /**
-   * Returns whether the first import is complete. An import without products leaves no row that
-   * could show this, so it sets {@code prunedBeforeMs} to 1 instead. That field is 0 until the
-   * catalog has begun to serve or is restored.
+   * Returns whether the import of a new store's initial products is complete. A store can also
+   * start without products. That import leaves no product row that could show its completion, so it
+   * sets {@code prunedBeforeMs} to 1 as a marker. The marker is unambiguous, because the field is
+   * otherwise 0 until the catalog has begun to serve or is restored.
    */
   boolean isImported() {
     return products.isComplete() || (products.size() == 0 && prunedBeforeMs > 0);
@@ -255,9 +256,10 @@ public final class CatalogStateMachine {
   private void raiseVersions(long least, List<CatalogRowChange> changes) {
     Map<String, ProductRow> rows = new LinkedHashMap<>();
     products.all().forEach(row -> rows.put(row.name(), row.withVersionFrom(least)));
-    // The version that clients see is the sum of a product's own version and the versions of its
-    // pools. A sum of several raised versions would be too large for a JavaScript number, so the
-    // product's version offset is adjusted to cancel the excess.
+    // The version that clients see is the sum of a product's own version, the versions of its
+    // pools, and an offset. Each of these versions was just raised to a very large number, so their
+    // sum could be too large for a JavaScript number. Adjust the offset so that the sum is raised
+    // only once.
     for (ProductRow row : products.all()) {
       long version = Math.max(least, EffectiveProduct.of(row, products::get).version());
       rows.put(
@@ -281,9 +283,10 @@ public final class CatalogStateMachine {
   }
 
   /**
-   * Imports a part of the products with which a catalog starts for the first time. The parts arrive
-   * in reverse order. The part that arrives first replaces the products of an interrupted import. A
-   * later part is ignored unless it ends directly before the products that are already imported.
+   * Imports one part of a new store's initial products. The parts arrive in reverse order, so the
+   * part with the last products begins an import. That part deletes any products that an
+   * interrupted import has left. Each further part is accepted only if its products come directly
+   * before those that are already imported.
    */
   private CatalogCommand.Result importPart(
       CatalogCommand.Import part, LogPosition entry, List<CatalogRowChange> changes) {
@@ -332,9 +335,10 @@ public final class CatalogStateMachine {
   private CatalogCommand.Result change(
       CatalogCommand.Change change, LogPosition position, List<CatalogRowChange> changes) {
     CommandInventory inventory = inventory(position, changes);
-    // The command can carry an outdated ordersBelow. If the state adopted it, the next comparison
-    // with the order log would begin at orders that may already be archived, and could not read
-    // them. So only the command Account may lower the number.
+    // ordersBelow is the order number at which the next comparison of the stock with the order log
+    // begins. This command can carry an outdated, lower value. With that value, the comparison
+    // would ask for orders that may already be archived, and would fail. So only the command
+    // Account may lower the number.
     ordersBelow = Math.max(ordersBelow, change.ordersBelow());
     // Apply the outcomes first: a new hold in the same command may need the stock of a released
     // hold.

@@ -63,7 +63,8 @@ public final class CatalogTables {
 
   /**
    * Writes the last state of each changed row. A product that changed several times since the last
-   * transaction is written once, and a hold that was opened and ended is written only as ended.
+   * transaction is written once. A hold that was both opened and ended in that time is written only
+   * to the table of ended holds.
    */
   static void write(Connection transaction, List<CatalogRowChange> changes) throws SQLException {
     Map<String, ProductRow> products = new LinkedHashMap<>();

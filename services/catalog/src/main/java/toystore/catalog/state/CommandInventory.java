@@ -62,9 +62,9 @@ final class CommandInventory implements HoldRules.Inventory {
   }
 
   /**
-   * An answer describes the current state of this product, so this state must be published before
-   * the answer is sent. This also applies to a product that this command did not change: an earlier
-   * command may have changed it, and the leader may have failed before it published that change.
+   * Adds a product to {@link #visible}, because an answer describes its current state. The caller
+   * does this even for a product that this command did not change. An earlier command may have
+   * changed it, and the leader may have failed before it published that change.
    */
   void publishBeforeAnswer(String name) {
     ProductRow product = products.get(name);

@@ -69,9 +69,9 @@ final class ProductEdits {
   }
 
   /**
-   * Reads the changes after {@link #lastNumber} up to the number {@code last} from H2, and
-   * remembers their requests. New changes are then numbered from {@code last + 1} on. H2 must
-   * already contain the changes.
+   * Catches up with changes that are already in H2, at a start or after a state transfer from
+   * another replica. Reads the changes after {@link #lastNumber} up to the number {@code last}, and
+   * remembers the ids of their requests. New changes are then numbered from {@code last + 1} on.
    */
   void adoptUpTo(long last) {
     while (lastNumber() < last) {
@@ -113,8 +113,9 @@ final class ProductEdits {
   /**
    * Makes all changes of a request, or none if one of them is impossible.
    *
-   * @param upgraded false while replicas of an older release may run. They recognize a repeated
-   *     request only if its id is still in memory, so this replica must not look it up in H2 either
+   * @param upgraded false while replicas of an older release may run. Those replicas recognize a
+   *     repeated request only if its id is still in memory. This replica must get the same result,
+   *     so it then does not search H2 for the id
    */
   CatalogCommand.Result apply(
       ProductTable products,
@@ -165,8 +166,9 @@ final class ProductEdits {
       if (setup != null) {
         setup = edit.judged() ? Setups.withDefaultClose(after.saleSetup(), setup) : setup;
         after = rules.apply(after, setup, requireNonNullElse(edit.wallMs(), edit.timeMs()));
-        // Set the requested restock policy again. Refills are forced off while a product uses
-        // pools, and the new setup may have removed its pools.
+        // Set the requested restock policy a second time. A row that uses pools is forced to never
+        // refill, so the first attempt may have been overridden. The new setup may have removed the
+        // pools, and then the requested policy must apply.
         after = after.withRules(change.restock(), null);
       }
       if (before == null) {

@@ -54,7 +54,7 @@ final class ProductTable implements SetupRules.Rows {
   private PoolIndex shared = new PoolIndex();
   private SaleSchedule schedule = new SaleSchedule();
 
-  /** Whether the stock of any product has changed since its import. */
+  /** Whether any product has changed since its import, for example by a sale. */
   private boolean anyChanged;
 
   private long bytes;
@@ -150,9 +150,10 @@ final class ProductTable implements SetupRules.Rows {
   }
 
   /**
-   * Whether the first import is complete. The product at the first position is imported last, so
-   * that an import that was interrupted is noticed. After the first change of stock, the import
-   * always counts as complete, so that sold products are never replaced.
+   * Returns whether the import of a new store's initial products is complete. The product at
+   * position 0 is imported last, so an interrupted import lacks it. The import also counts as
+   * complete once any product has changed. Otherwise a repeated import could replace products of
+   * which units were sold.
    */
   boolean isComplete() {
     return anyChanged || byPosition.containsKey(0);

@@ -28,8 +28,9 @@ public final class Setups {
   /**
    * Returns the setup of a new pool.
    *
-   * @param yieldsToEvenings whether the pool refuses to admit tickets that have an evening, unless
-   *     the seller makes the pool a door; see {@link SaleSetup}
+   * @param yieldsToEvenings concerns tickets that use both this pool and an evening. If true, this
+   *     pool by default does not admit them at its own entrance. The seller can override this with
+   *     the pool's field {@code door}; see {@link SaleSetup}
    */
   public static SaleSetup newPool(boolean yieldsToEvenings) {
     return new SaleSetup(
@@ -37,9 +38,10 @@ public final class Setups {
   }
 
   /**
-   * Returns the setup of a product or pool in the catalog's first import. Every imported row has
-   * version 1, and clients see the sum of a product's version and the versions of its pools. So the
-   * product gets a version offset of -1 for each pool, which makes this sum 1.
+   * Returns the setup of one of a new store's initial products or pools. Clients must see version 1
+   * for every such product. The version that they see is the sum of the product's own version, the
+   * versions of its pools, and an offset. Every imported row has version 1, so the product gets an
+   * offset of -1 for each of its pools.
    */
   public static SaleSetup first(boolean pool, @Nullable SetupChange given, long wallMs) {
     SaleSetup setup =
@@ -53,8 +55,9 @@ public final class Setups {
 
   /**
    * Returns the setup with the times, the queue, the pace and the description that a change sets.
-   * Only a time that differs from the stored time is compared with the wall clock. So a request
-   * that repeats the stored time cannot undo an opening or a close, even if the clock was set back.
+   * If the change sets a new opening or closing time, {@code wallMs} decides whether that time has
+   * already passed. If it only repeats the stored time, the sale keeps its state. So such a request
+   * cannot undo an opening or a close, even if the wall clock was set back.
    */
   public static SaleSetup changed(SaleSetup setup, SetupChange change, long wallMs) {
     Long opens = time(setup.opensAtMs(), change.opensAtMs());
@@ -95,8 +98,9 @@ public final class Setups {
   }
 
   /**
-   * Returns the setup of a pool that a call-off has closed. A pool that is not closed yet closes at
-   * {@code wallMs}, and its opening time is removed unless it is before {@code wallMs}.
+   * Returns the setup of a pool after a call-off has closed it. A pool that is not closed yet gets
+   * {@code wallMs} as its closing time. If its opening time is not earlier than that, the opening
+   * time is removed, because a sale must open before it closes.
    *
    * @param state the progress of the call-off, or null to leave the pool closed without marking it
    *     as called off

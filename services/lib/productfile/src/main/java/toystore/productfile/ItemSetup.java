@@ -59,8 +59,9 @@ public final class ItemSetup {
    * both are null. The order of the pools is ignored.
    */
   public static SetupChange changed(SetupChange from, SetupChange to) {
-    // If an evening gets a new start time, the change includes its closing time even if that is
-    // unchanged. Otherwise the store would replace it with the default closing time.
+    // If an evening gets a new start time, include its closing time in the change, even if that
+    // time is unchanged. If the change set only the start time, the store could replace the closing
+    // time with the default one.
     Long startsAtMs = to.described().startsAtMs();
     boolean movesEvening = startsAtMs != null && !startsAtMs.equals(from.described().startsAtMs());
     return new SetupChange(
@@ -87,9 +88,10 @@ public final class ItemSetup {
     if (given == null) {
       return row;
     }
-    // An exported file contains the stored closing time. A seller who leaves that cell unchanged
-    // has not chosen this time, so it is treated as not given, and a default close can move with
-    // the evening.
+    // A seller often edits a file that was exported from the store, and that file contains the
+    // stored closing time. If the cell still has that time, the seller has not chosen it. So treat
+    // it as not given. If the evening then gets a new start time, its default closing time moves
+    // along with it.
     boolean repeatsClose = closes != null && closes.equals(given.closesAtMs());
     SetupChange chosen =
         repeatsClose

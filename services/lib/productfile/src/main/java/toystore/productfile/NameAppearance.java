@@ -52,7 +52,7 @@ public final class NameAppearance {
     return Normalizer.normalize(seen, Normalizer.Form.NFC);
   }
 
-  /** Returns a text that is equal for names that look the same but for upper and lower case. */
+  /** Returns a text that is equal for names that look the same, ignoring letter case. */
   public static String ignoringCase(String name) {
     return ProductName.ignoringCase(of(name));
   }

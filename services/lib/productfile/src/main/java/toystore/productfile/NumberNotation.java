@@ -25,8 +25,8 @@ public final class NumberNotation {
   private static final int MAX_LENGTH = 100;
 
   /**
-   * Matches a currency sign or code. The cent sign is deliberately excluded: the reader drops the
-   * sign, and would read 50 cents as 50 dollars.
+   * Matches a currency sign or code. The cent sign is deliberately excluded: this class strips the
+   * sign from a price, and would then read 50 cents as 50 dollars.
    */
   private static final String CURRENCY =
       "([A-Z]{0,2}[\\p{Sc}&&[^¢￠]]|[A-Z]{3}|(?:kr|Fr)\\.?|zł|Kč|Ft|円|元)";
@@ -170,16 +170,16 @@ public final class NumberNotation {
   private BigDecimal decide(String column, String text, boolean hasSign) {
     Mark own = text.contains(".") ? Mark.POINT : Mark.COMMA;
     Mark other = own == Mark.POINT ? Mark.COMMA : Mark.POINT;
-    // The character is a thousands separator if the file's other numbers use the other decimal
-    // mark. If they use no mark, it is also a thousands separator in a price such as ¥1,200, whose
-    // currency has no decimal places.
+    // Read the point or comma as a thousands separator in two cases. Either the file's other
+    // numbers use the other character as their decimal mark. Or no other number has a decimal mark,
+    // and this is a price with the sign of a currency without decimal places, such as ¥1,200.
     if (marks.equals(Set.of(other)) || (marks.isEmpty() && hasSign && store.isWhole())) {
       return other.value(text);
     }
-    // If the file's other numbers use this character as their decimal mark, it is the decimal mark
-    // in a price too. In another column this is not enough, because a person may still type 1.000
-    // for a thousand units. There the column must also look like the output of a program that
-    // writes three decimal places in every cell.
+    // If the file's other numbers use the same character as their decimal mark, read it as the
+    // decimal mark of a price too. For other columns, such as the quantity, this is not enough,
+    // because a person may still type 1.000 for a thousand units. Such a column must also look as
+    // if a program wrote it with three decimal places in every cell.
     boolean isUniform = withThreePlaces.contains(column) && !withoutMark.contains(column);
     boolean isPrice = column.equals(PRICE);
     if (marks.size() == 1 && (isPrice || isUniform)) {

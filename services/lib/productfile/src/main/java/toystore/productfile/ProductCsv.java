@@ -36,8 +36,9 @@ public final class ProductCsv {
   public static final long MAX_QUANTITY = ProductChanges.MAX_QUANTITY;
 
   /**
-   * The names of the ten example products in config/catalog.csv, in the order of that file. The
-   * cache of a front end cannot contain all ten, so a benchmark with them includes cache misses.
+   * The names of the ten example products in config/catalog.csv, in the order of that file. A front
+   * end's cache has room for fewer than ten products by default, so a benchmark with these products
+   * includes cache misses.
    */
   public static final List<String> TOYS =
       List.of(
@@ -110,14 +111,16 @@ public final class ProductCsv {
 
   /**
    * Further facts about a row in an export of Shopify or WooCommerce. An import into a store that
-   * already has products needs them to match the row with a stored product.
+   * already has products needs them to match the row with a stored product. Below, "the shop" is
+   * the system that has exported the file, and a <em>handle</em> is Shopify's unique id of a
+   * product.
    *
-   * @param plainName the product's name without Shopify's handle, which is its unique id in that
-   *     shop
+   * @param plainName the product's name without its handle
    * @param nameWithHandle the name with the handle appended, for use if another product has the
    *     same plain name; equal to {@code plainName} if there is no handle
-   * @param invented the columns whose values are placeholders, because the shop does not track this
-   *     product's stock and sells it without limit
+   * @param invented the columns whose values the import has made up, such as the quantity {@link
+   *     ShopRow#PLENTY}, because the shop does not track this product's stock and sells it without
+   *     limit
    * @param isWithheld whether the product is unpublished in the shop. Such a row yields no {@link
    *     Item}
    */
@@ -128,11 +131,12 @@ public final class ProductCsv {
   }
 
   /**
-   * The store for which a file is read.
+   * The settings of the store for which a file is read.
    *
    * @param zone supplies the store's time zone; it is called only for a time without an offset
-   * @param ignoresFile whether the store already has its products and imports nothing from the
-   *     file. Columns that are not read can then do no harm, and are not checked
+   * @param ignoresFile whether the store will import nothing from the file, because the file gives
+   *     the initial products and the store already exists. The reader then skips its check for
+   *     unknown columns that seem to restrict a sale
    */
   public record Store(Supplier<ZoneId> zone, StoreCurrency currency, boolean ignoresFile) {
     /** Returns a store in this time zone that has no currency set. */
@@ -158,8 +162,8 @@ public final class ProductCsv {
       List<String> warnings,
       Map<Integer, ShopRow> shopRows) {
     /**
-     * Returns whether the file has all the columns that an export of a store with pools or sale
-     * times has.
+     * Returns whether the file has all the columns that {@code toyctl product export} writes for a
+     * store with pools or sale times.
      */
     public boolean hasColumnsOfEventExport() {
       return columns.containsAll(List.of("restock", "limit"))
@@ -211,8 +215,9 @@ public final class ProductCsv {
    * Reads a product file in the store's own format, or an export of Shopify or WooCommerce.
    *
    * @param titles maps some of {@link #COLUMNS} to the titles that these columns have in the file.
-   *     An entry with an empty value means "do not read": its map key is then an optional column,
-   *     or the title of a column of the file
+   *     An entry with an empty value tells the reader to ignore a column. The map key of such an
+   *     entry is either an optional column of {@link #COLUMNS}, or the title of any other column in
+   *     the file
    * @throws ConfigException as {@link #read(Path, ZoneId)} does
    */
   public static Content read(Path file, Map<String, String> titles, long maxQuantity, Store store) {

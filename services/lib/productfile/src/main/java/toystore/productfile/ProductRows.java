@@ -80,14 +80,15 @@ final class ProductRows {
   private final BitSet filledColumns = new BitSet();
 
   /**
-   * The unread columns whose titles resemble a column that restricts a sale, by their indexes.
-   * Ignoring their values could sell or list a product against the seller's intent.
+   * The unread columns that may be meant to restrict a sale, by their indexes. Their titles
+   * resemble a known column, as "Sale start" resembles {@code opens_at}. Ignoring their values
+   * could sell or list a product against the seller's intent.
    */
   private final Map<Integer, SimilarColumn> similarColumns = new LinkedHashMap<>();
 
   /**
-   * The indexes of the other unread columns, except those that the user has asked to ignore. Their
-   * cells are checked for future dates and for other currencies.
+   * The indexes of the unread columns that are not in {@link #similarColumns}, and that the user
+   * has not asked to ignore. Their cells are checked for future dates and for other currencies.
    */
   private final Set<Integer> foreignColumns = new LinkedHashSet<>();
 
@@ -172,9 +173,10 @@ final class ProductRows {
         continue;
       }
       for (String column : known) {
-        // Check a column such as "Status" even if the file has the column listed. An unlisted
-        // product can still be bought, so listed cannot replace a column that says that a product
-        // is not for sale.
+        // A similar title is normally suspicious only if the file lacks the known column. The
+        // column "listed" is an exception. A title such as "Status" resembles it, but may say that
+        // a product is not for sale at all. "listed" cannot express this, because an unlisted
+        // product can still be bought.
         boolean lacking = column.equals("listed") || !columns.containsKey(column);
         if (lacking && !titles.containsKey(column) && SimilarColumn.resembles(title, column)) {
           similarColumns.putIfAbsent(i, new SimilarColumn(title, column));
@@ -375,9 +377,11 @@ final class ProductRows {
     String written = cells.text(NAME);
     boolean pool = Boolean.TRUE.equals(cells.optional(SetupColumns.IS_POOL, SetupColumns::yesOrNo));
     boolean lacksNumber = cells.text(PRICE).isEmpty() || cells.text(QUANTITY).isEmpty();
-    // A row with a name such as "Total" is refused without checking any sum if it lacks a number,
-    // or if it is in an export and has no leading apostrophe. The totals of an export include rows
-    // that the import leaves out, so they cannot be recognized by their sums.
+    // A row with a name such as "Total" is normally refused only if its numbers are the sums of the
+    // rows above. In two cases the name alone is enough. First, the row lacks a price or a
+    // quantity. Second, the file is an export, whose totals also include rows that the import
+    // skips, so the sums would not match. In an export, a leading apostrophe marks such a name as a
+    // real product.
     boolean isDoubtful = lacksNumber || (shop != null && !written.startsWith("'"));
     requireNoTotals(!pool && isDoubtful && TotalsRows.isWordForTotal(written), written);
     Price price =
@@ -450,8 +454,9 @@ final class ProductRows {
 
   /**
    * Refuses a row whose number of cells suggests that its cells have shifted. A separator in a
-   * value without quotation marks, as in 1,499.00, shifts all later cells. A row may have more or
-   * fewer empty cells at its end than the header only if this cannot hide such a shift.
+   * value without quotation marks, as in 1,499.00, shifts all later cells to the right. A row may
+   * differ from the header in its number of trailing empty cells, but only if a shift cannot be the
+   * cause of the difference.
    */
   private void requireWidth(List<String> row, int line) {
     if (shop != null && row.size() < table.header().size() && shop.explainsShortRow(line)) {

@@ -34,7 +34,7 @@ final class SetupColumns {
   static final List<String> DESCRIBING = SetupField.names(SetupField::belongsToDescription);
 
   /**
-   * The description columns whose names also occur in unrelated files, with other meanings. By
+   * The description columns whose titles often mean something else in files from other systems. By
    * default they are read only if the file has both {@code is_pool} and {@code part_of}, which
    * shows that it is in the store's format.
    */
@@ -79,8 +79,9 @@ final class SetupColumns {
           if (value == null || field.fits(pool)) {
             return value;
           }
-          // This field does not apply to this kind of row. Its default value is tolerated, because
-          // a spreadsheet user may fill a whole column with no, none or 0.
+          // The row is a pool and this field is only for products, or the other way round. Accept
+          // the field's default value nevertheless, because a spreadsheet user may fill a whole
+          // column with "no", "none" or 0.
           if (!value.equals(field.in(ItemSetup.PLAIN))) {
             cells.refuse(
                 field.toString(),

@@ -70,11 +70,10 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
   abstract @Nullable String whyNoStock();
 
   /**
-   * A product as the shop offers it.
+   * A product as the shop offers it. A <em>handle</em> is Shopify's unique id of a product.
    *
-   * @param name the name to import, which is one of the next two names
-   * @param plainName the name without Shopify's handle, which is the product's unique id in that
-   *     shop
+   * @param name the name to import, which is either {@code plainName} or {@code nameWithHandle}
+   * @param plainName the name without the handle
    * @param nameWithHandle the name with the handle appended; equal to {@code plainName} if there is
    *     no handle
    * @param price the unparsed text of the price cell
@@ -113,10 +112,10 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
   abstract @Nullable Offer offer(List<String> row);
 
   /**
-   * Adds warnings about the ways in which the store will sell an imported product differently from
-   * the shop.
+   * Adds a warning for each setting of this product that the store will not handle as the shop
+   * does, such as a discount with dates.
    *
-   * @param ownPrice whether the user has chosen the column of the price
+   * @param ownPrice whether the user has chosen with {@code --columns} which column has the price
    */
   void warnOfDifferences(List<String> row, String name, boolean ownPrice) {}
 
@@ -146,9 +145,10 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
   abstract Supply supply(List<String> row);
 
   /**
-   * Rewrites the cells of a row as a file in the store's own format would have them.
+   * Converts a row to the store's own format, by changing the values in {@code cells}.
    *
-   * @param chosen the titles of the columns that the user has chosen
+   * @param chosen the user's {@code --columns} option, which maps some of the store's columns to
+   *     their titles in the file
    * @return false if the row is not a product, or is left out with a warning
    */
   final boolean rewrite(
@@ -223,8 +223,9 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
     cells.computeIfPresent("restock", (_, cell) -> restock(hasOwnRule ? cell : backOrders(row)));
     boolean refills = "auto".equalsIgnoreCase(cells.get("restock"));
     if (refills && !hasOwnRule) {
-      // The shop's backorder setting never turns on automatic refills. Only a restock column that
-      // the seller has added or chosen does.
+      // The value "auto" came from the shop's backorder setting, which must not turn on automatic
+      // refills in the store. Only a restock column that the seller has added to the file, or has
+      // chosen with --columns, may do that.
       cells.put("restock", "");
     }
     String stock = cells.getOrDefault("quantity", "");

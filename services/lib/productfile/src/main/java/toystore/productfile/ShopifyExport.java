@@ -112,9 +112,9 @@ final class ShopifyExport extends ShopExport {
   }
 
   /**
-   * Reads a product's title and visibility from its first row. An active product that the online
-   * store does not show is treated as published but hidden, because the seller may sell it in other
-   * ways.
+   * Reads a product's title and visibility from its first row. In Shopify, a product can be active
+   * although Shopify's web shop does not show it. Such a product is treated as published but
+   * hidden, because the seller may sell it in other ways.
    */
   private Listing listing(List<String> row) {
     String status = cell(row, "Status").toLowerCase(Locale.ROOT);
@@ -176,9 +176,10 @@ final class ShopifyExport extends ShopExport {
   }
 
   /**
-   * Returns whether another product has the same title and options, and gets the plain name.
-   * Shopify's titles need not be unique. The product with the alphabetically first handle gets the
-   * plain name, so that the result does not depend on the order of the rows.
+   * Returns whether another product has already taken this name, so that this product needs its
+   * handle appended. In Shopify, several products can have the same title and options. Of these,
+   * the product with the alphabetically first handle gets the name without a handle, so that the
+   * result does not depend on the order of the rows.
    */
   private boolean isTaken(String title, String options, String own) {
     return handles.getOrDefault(ignoringCase(title), Set.of()).stream()

@@ -9,8 +9,9 @@ import java.util.regex.Pattern;
 public final class SpreadsheetText {
   /**
    * Matches a position at which a formula could begin: at the start of the text, or after a
-   * semicolon, tab or line break, where a spreadsheet might begin a new cell. It also matches if
-   * apostrophes already precede the formula, so that {@link #unescape} restores every text exactly.
+   * semicolon, tab or line break, where a spreadsheet might begin a new cell. If the text has its
+   * own apostrophes before the formula, the position matches too and gets one more apostrophe. So
+   * {@link #unescape} can always remove exactly one, and restores the original text.
    */
   private static final String BEFORE_FORMULA =
       "(?:^(?='*[-=+@\t\r\n])|(?<=[;\t\r\n])(?=['\"\\s]*[-=+@]))";
@@ -26,9 +27,11 @@ public final class SpreadsheetText {
   private static final Pattern AMONG_SEMICOLONS = Pattern.compile(ANYWHERE);
 
   /**
-   * The positions to escape in a comma-separated file. There a cell with a comma is in quotation
-   * marks, so a spreadsheet does not split it. A position after a comma needs an escape only if the
-   * text has an apostrophe there, which {@link #unescape} would otherwise remove.
+   * The positions to escape in a comma-separated file. In such a file, a cell that contains a comma
+   * is in quotation marks, so a spreadsheet does not split it, and a formula after the comma is
+   * harmless. But {@link #unescape} removes an apostrophe between a comma and a formula in every
+   * file. So if the text has its own apostrophe there, this pattern adds a second one to protect
+   * it.
    */
   private static final Pattern AMONG_COMMAS =
       Pattern.compile(BEFORE_FORMULA + "|" + AFTER_COMMA + "(?=')");

@@ -23,9 +23,10 @@ public final class StoreCurrency {
   private static final Pattern SYMBOL = Pattern.compile("([A-Z]{0,2})(\\p{Sc})");
 
   /**
-   * Maps a currency sign to a pattern for the English names of the currencies that use this sign.
-   * It lists only the signs whose Unicode name is not enough to find these currencies. The names
-   * are English because the JDK of the container image has no data for other languages.
+   * Maps a currency sign to a regular expression for the English names of the currencies that use
+   * this sign. Most signs need no entry, because their Unicode name, such as EURO SIGN, contains
+   * the name of the currency. The names are English because the JDK of the container image has no
+   * data for other languages.
    */
   private static final Map<String, String> WORDS =
       Map.of(

@@ -39,9 +39,10 @@ final class TotalsRows {
         isMarkedWord
             || (isWordForTotal(row.name()) && sumsLastRows(row))
             || (stocked >= 2 && row.quantity() == units && WITH_WORD.matcher(row.name()).matches())
-            // Sums alone identify a total only below at least three rows with stock. Otherwise the
-            // third of three products with prices and quantities of 1, 2 and 3 would look like a
-            // total.
+            // Whatever its name, a row is a total if its price and its quantity are the sums of all
+            // rows above. This rule needs at least three rows with stock above it. With only two, a
+            // product with price 3 and quantity 3 would look like the total of two products with
+            // the values 1 and 2.
             || (stocked >= 3 && row.price().cents() == cents && row.quantity() == units);
     above.add(row);
     cents += row.price().cents();
@@ -51,9 +52,10 @@ final class TotalsRows {
   }
 
   /**
-   * Returns whether the row's price or quantity is the sum over some of the rows directly above it.
-   * One matching sum is enough, because the other cell may hold an average, or the value of the
-   * stock. For a single row above, both cells must match.
+   * Returns whether the row's price or quantity equals the sum over the last n rows above it, for
+   * any n. One of the two cells is enough, because a row of totals may have something else in the
+   * other cell, such as an average price or the value of the stock. For n = 1, both cells must
+   * match.
    */
   private boolean sumsLastRows(Item row) {
     long prices = 0;

@@ -121,10 +121,11 @@ final class WooCommerceExport extends ShopExport {
   /**
    * Returns whether WooCommerce itself can have written this row with fewer cells than the header.
    *
-   * <p>WooCommerce writes batches of 50 rows, appends the columns that a batch needs, and takes the
-   * header from the last batch. So a row is never shorter than the row above it, a short row has a
-   * neighbour of the same width, and the last row is complete. A file that is cut off, or a row
-   * that has lost or gained a separator, breaks this pattern.
+   * <p>WooCommerce exports in batches of 50 rows, and appends further columns when a batch needs
+   * them. It writes the header last, with all columns, so the rows of early batches can be shorter
+   * than the header. In an intact file, therefore, no row is shorter than the row above it, each
+   * short row has a neighbour of the same width, and the last row is as wide as the header. A file
+   * that is cut off, or a row that has lost or gained a separator, breaks these rules.
    */
   @Override
   boolean explainsShortRow(int line) {
