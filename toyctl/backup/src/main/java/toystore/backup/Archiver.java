@@ -32,15 +32,17 @@ import toystore.toyctl.cluster.verify.OrderFence;
 
 /**
  * Archives the oldest orders of a running store: saves them in an archive, and then lets the store
- * drop them. The store drops orders only after the archive was synced to disk and read back, and
- * drops them in small steps. So the work can be interrupted at any time, and can be repeated.
+ * drop (delete) them. The store drops orders only after the archive was synced to disk and read
+ * back, and drops them in small steps. So the work can be interrupted at any time, and can be
+ * repeated.
  *
  * <p>In each step, the replicas drop 1,000 orders and write that change to their H2 files. One
- * large transaction would block all purchases, and dropping several such ranges at once makes the
- * H2 file grow sevenfold.
+ * large transaction would block all purchases. And if the replicas drop several batches of 1,000
+ * orders at once, the H2 file grows sevenfold.
  *
- * <p>An archive is an ordinary backup. This avoids a second file format, and ensures that a backup
- * with all archived orders always exists, from which the catalog can be restored.
+ * <p>An archive is an ordinary backup, which avoids a second file format. It also keeps the catalog
+ * restorable: a restore of the catalog needs a backup that contains all archived orders, and the
+ * archive is such a backup.
  *
  * @param timeout the time limit of each step
  * @param progress receives a sentence about each step

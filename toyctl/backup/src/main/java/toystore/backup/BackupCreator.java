@@ -81,16 +81,18 @@ public final class BackupCreator {
   }
 
   /**
-   * Creates a backup, and reads it back to verify it. Reuses the full files of earlier backups in
-   * the directory.
+   * Creates a backup, and reads it back to verify it. If an earlier backup in the directory has a
+   * file with the same {@code ordersPerFile} orders or journal records, the new backup reuses that
+   * file.
    *
    * @param archive provides the archived orders if no earlier backup has them
    * @param original the settings to save in the backup. If the running store is a temporary copy of
    *     stopped replicas, these are the settings of the original store
-   * @param committedIndex for such a copy, the last index of the order replicas' Raft log that the
-   *     original store is known to have committed. Otherwise {@link Long#MAX_VALUE}
-   * @throws ToyctlException if the store does not answer, or if neither directory has the archived
-   *     orders
+   * @param committedIndex if the running store is a temporary copy, the last index of the order
+   *     replicas' Raft log that the original store is known to have committed. Otherwise {@link
+   *     Long#MAX_VALUE}
+   * @throws ToyctlException if the store does not answer, or if neither {@code directory} nor
+   *     {@code archive} has the archived orders
    */
   public BackupFiles create(
       BackupDirectory directory, BackupDirectory archive, StoreConfig original, long committedIndex)
@@ -182,8 +184,8 @@ public final class BackupCreator {
             warnings,
             rows,
             true)) {
-      // Copy the journal before the orders. A second thread reads the written files back meanwhile,
-      // and the journal takes it the longest.
+      // A second thread verifies each written file while this thread writes the next files. The
+      // journal takes the longest to verify, so copy it before the orders.
       RowCopy.Copied records = writer.records(fence.records(), sameJournal);
       RowCopy.Copied orders = writer.orders(fence.orders(), sameOrders);
 
@@ -247,9 +249,10 @@ public final class BackupCreator {
    * ordered units of a product come from the orders, and those of a pool come from the journal.
    *
    * @param orderedUnits the ordered quantity of each product in these orders
-   * @param ahead whether {@code stock} also reflects journal records after the backup. Units that
-   *     are sold in the backup may then have been returned and written off since. The result shows
-   *     these units as a shortfall, instead of failing
+   * @param ahead whether {@code stock} may be newer than the backup's last journal record. In the
+   *     meantime, buyers may have returned units, and staff may have removed them from the stock.
+   *     The backup then has more sold units than {@code stock} has stocked units. If {@code ahead}
+   *     is true, the result shows the excess as a shortfall. If it is false, an excess is an error
    */
   static List<Stock> afterOrders(
       List<Stock> stock,

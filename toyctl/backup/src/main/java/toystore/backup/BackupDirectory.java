@@ -82,8 +82,9 @@ public final class BackupDirectory implements Closeable {
   }
 
   /**
-   * Opens a directory or a bucket. This form is for a command that opens it only once, and so need
-   * not remember which logins a proxy has refused.
+   * Opens a directory or a bucket with a new, empty {@link RefusedLogins}, the list of logins that
+   * the bucket's HTTP proxy has refused. Use this overload in a command that opens its target only
+   * once. A command that opens it repeatedly must pass the same list each time.
    */
   public static BackupDirectory at(
       String targetAddress, @Nullable Path credentials, Path temporary, Consumer<String> warnings)
@@ -190,8 +191,9 @@ public final class BackupDirectory implements Closeable {
   }
 
   /**
-   * Returns the backups whose files a new backup may reuse, and fetches their files. In a
-   * directory, these are all the given backups. In a bucket, it is only the first of them.
+   * Returns those of the given backups whose files a new backup may reuse, and makes their files
+   * available locally. If the target is a directory, it returns all the given backups. If the
+   * target is a bucket, it downloads and returns only the first backup of the list.
    */
   List<BackupFiles> reusable(List<BackupFiles> backups) {
     return backups.stream()
@@ -259,11 +261,13 @@ public final class BackupDirectory implements Closeable {
   }
 
   /**
-   * Returns whether a backup is unfinished.
+   * Returns whether a backup is unfinished: its name ends with {@code .incomplete}, or it lacks
+   * files and has the marker file {@code NAME.incomplete} beside it.
    *
-   * <p>A directory that was copied from a bucket during an upload has the marker file {@code
-   * NAME.incomplete} beside the backup. Copying the bucket again can complete the backup without
-   * removing the marker. So the marker is ignored once the backup has all its files.
+   * <p>A bucket has this marker while the backup is being uploaded. If an operator copies the
+   * bucket to a directory at that time, the directory gets the marker too. A later copy can add the
+   * missing files, but may leave the old marker in the directory. So the marker is ignored once the
+   * backup has all its files.
    */
   static boolean isIncomplete(Path backup) {
     return hasIncompleteName(backup)

@@ -87,17 +87,18 @@ public final class BackupHistory {
 
   /**
    * Returns whether the restore point has the same orders and records as the backup, but more
-   * changes of products. These changes have no running hash, so their number is compared only if
-   * the orders and records are equal.
+   * changes of products. Changes of products have no running hash, so only their counts can be
+   * compared. The counts are meaningful only within one history, so the method requires equal
+   * orders and records.
    */
   private static boolean hasOnlyMoreChanges(RestorePoint one, BackupManifest other) {
     return one.head().hasSameRows(other.head()) && one.state().changes() > other.changes().count();
   }
 
   /**
-   * Returns the running hashes that the backup has at the order numbers at which the other restore
-   * points end. A restore point's last hash is in the result only if the backup contains all its
-   * orders.
+   * Returns the running hashes of selected orders of the backup: for each head in {@code others},
+   * the hash of the backup's order that has the same number as the head's last order. So the result
+   * contains a head's own order hash only if the backup contains all orders up to that head.
    */
   private static Set<String> orderHashes(BackupFiles backup, List<OrderHead> others)
       throws IOException {

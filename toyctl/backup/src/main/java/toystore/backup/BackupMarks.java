@@ -69,9 +69,10 @@ public final class BackupMarks {
   }
 
   /**
-   * Returns the beginning of the name of a restore point's "unconfirmed" mark. The name contains
-   * the time of the increment instead of its number, because the next increment reuses the number
-   * if writing this one fails.
+   * Returns the beginning of the name of a restore point's "unconfirmed" mark. The name identifies
+   * the increment by its time, not by its number. The mark is written before the increment, and if
+   * writing the increment fails, the next increment gets the same number. The old mark must not
+   * apply to that next increment.
    */
   private static String prefix(RestorePoint restorePoint) {
     return UNCONFIRMED + (restorePoint.increment() == 0 ? 0 : restorePoint.state().timeMs()) + "-";

@@ -158,9 +158,9 @@ public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
   }
 
   /**
-   * Returns whether a directory is on the file system of the data directory, or on the root file
-   * system. The second case matters if the data directory has a disk of its own, because an empty
-   * mount point then lies on the root file system.
+   * Returns whether a directory is on one of the host's own disks: on the file system of the data
+   * directory, or on the root file system. The root file system counts because an unmounted backup
+   * disk leaves an empty mount point there, even if the data directory is on a separate disk.
    */
   private boolean isLocal(String directory) {
     return !BackupTarget.isBucket(directory)
@@ -200,9 +200,9 @@ public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
   }
 
   /**
-   * Returns the heads (last order and last journal record) of the restore points whose loss the
-   * operator already knows. The restore that created this store dropped sales of these restore
-   * points, and listed them for the operator.
+   * Returns the heads (last order and last journal record) of the restore points whose missing
+   * sales were already reported to the operator. If this store was restored from an earlier restore
+   * point, it lacks the sales of the later ones, and the restore command has listed these sales.
    */
   public List<OrderHead> listed() {
     try {
@@ -245,8 +245,9 @@ public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
 
   /**
    * Returns the running hashes of all lost orders and journal records that were already listed for
-   * the operator. The last hash alone would not be enough, because a backup in another target can
-   * end at any of these orders or records.
+   * the operator. A comparison with the backups does not warn about these rows again. All hashes
+   * are kept, not only the last one, because a backup in another target can end at any of these
+   * rows.
    */
   public Set<String> knownRows() {
     try {
@@ -279,8 +280,10 @@ public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
   }
 
   /**
-   * Extends the delay of sales that {@link #expectComparison} began. Call it only when the
-   * comparison makes progress. Otherwise a continuous backup that is stuck would block all sales.
+   * Signals that the comparison of the store with its backups is making progress. This extends the
+   * delay of sales that {@link #expectComparison} began; without such signals, the order replica
+   * soon stops waiting. Call it only on real progress, because a continuous backup that is stuck
+   * would otherwise block all sales.
    */
   public void stillComparing() {
     var _ = LossNote.pendingFile(data).toFile().setLastModified(System.currentTimeMillis());

@@ -41,13 +41,14 @@ import toystore.toyctl.cluster.process.NodeProcess;
  * the running hash of each order and journal record. The other replicas of the group then copy its
  * H2 file.
  *
- * <p>All hosts must write the same bytes, so a restore never reads the clock. The values that
- * depend on the time are set when the restored store first runs. The order leader's first journal
- * record gives the time of the restore. The first entry of the catalog's Raft log raises the
- * versions of all products, based on the time of that entry.
+ * <p>Each host restores its own replicas, and all replicas of a group must end up with the same
+ * data. So a restore never reads the clock. The two values that depend on the time are set when the
+ * restored store first runs. The order leader's first journal record gives the time of the restore.
+ * The first entry of the catalog's Raft log raises the versions of all products to a number derived
+ * from its timestamp, so that no version from before the restore is used again.
  *
- * <p>A restore adds a journal record that closes all earlier checkouts, and it expires the
- * checkouts that were reserved.
+ * <p>A restore also expires the checkouts that were reserved. It adds a journal record that closes
+ * all earlier checkouts for good, so that a late confirm cannot revive an expired checkout.
  */
 public final class BackupRestorer {
   /**

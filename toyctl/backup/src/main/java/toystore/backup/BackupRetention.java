@@ -29,9 +29,10 @@ import toystore.toyctl.cluster.nodes.NodeClient;
 public record BackupRetention(
     BackupDirectory directory, Duration keepFor, int minimum, Consumer<String> progress) {
   /**
-   * The default number of intact backups to keep. Two consecutive backups share no file, so one bad
-   * block cannot damage both. And with only two to keep, a disk that has room for three backups
-   * never stays full.
+   * The default number of intact backups to keep. Two are enough, because consecutive backups share
+   * no file, so one bad disk block cannot damage both. And two are few enough for a disk with room
+   * for only three backups: when that disk is full, the oldest backup can be deleted once it has
+   * expired.
    */
   public static final int MINIMUM = 2;
 

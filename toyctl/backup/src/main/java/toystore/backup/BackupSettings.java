@@ -33,8 +33,9 @@ public final class BackupSettings {
   private static final Duration ANSWER_TIME = Duration.ofSeconds(5);
 
   /**
-   * Matches the names of the settings that decide what is sold and to whom. A restore must not
-   * silently reset them to their defaults.
+   * Matches the names of the vital settings: automatic restocking, which affects what is sold, and
+   * the security settings, which affect who has access. A restore must not silently reset them to
+   * their defaults.
    */
   private static final String VITAL = "catalog[.]restock-to|security[.].*";
 
@@ -88,7 +89,7 @@ public final class BackupSettings {
    *
    * @param given the file of the option {@code --config}, or null
    * @throws ToyctlException if no file is given and the backup's settings are damaged, or if the
-   *     given file would silently change what is sold or to whom
+   *     given file omits a {@link #VITAL} setting that the backup has
    */
   public static @Nullable Path forRestore(
       BackupFiles backup, @Nullable Path given, Consumer<String> warnings) {
@@ -136,8 +137,9 @@ public final class BackupSettings {
 
   /**
    * Returns whether a node of the backup's store had the same host and port as a node in {@code
-   * config}. This distinguishes a store from a copy of its data directory. The copy has the same
-   * history, but it needs other addresses to run beside the original.
+   * config}. Hashes alone cannot tell a store from a second store that runs on a copy of its data
+   * directory, because both have the same history. Their addresses can, because the second store
+   * needs other hosts or ports to run beside the first.
    */
   static boolean sharesAddress(BackupFiles backup, StoreConfig config) {
     // Without readable settings, the result is false, so a damaged backup never counts as evidence

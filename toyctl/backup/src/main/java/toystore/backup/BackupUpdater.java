@@ -70,9 +70,9 @@ public final class BackupUpdater implements Closeable {
    *     restore takes
    * @param age the age of the full backup that also triggers a join. If the operator creates a full
    *     backup every night, this age is never reached
-   * @param inspection how often the updater looks for a newer backup, and checks that the files of
-   *     its current backup still exist. It reads the new increments back once in five such
-   *     intervals
+   * @param inspection the interval at which the updater looks for a newer backup, and checks that
+   *     the files of its current backup still exist. At five times this interval, it also reads the
+   *     new increments back to verify them
    */
   public record Limits(int increments, Duration age, Duration inspection, int rowsPerFile) {
     public static final Limits USUAL =
@@ -259,8 +259,10 @@ public final class BackupUpdater implements Closeable {
     }
     RestorePoint end = added;
     if (end == null) {
-      // Another updater was faster. Usually it is only one increment ahead, so after the first
-      // conflict just read that increment. This avoids listing the target.
+      // Another updater has added this increment first, so continue after that updater's last
+      // increment. It is usually only one increment ahead. So on the first conflict, read just that
+      // increment, which avoids listing the target. On later conflicts, list the target to find the
+      // last increment.
       end =
           conflicts == 0
               ? new Increments(now.backupDirectory(), before.backup())
@@ -303,8 +305,9 @@ public final class BackupUpdater implements Closeable {
       nextBase.pause(nextBase.length());
       long begun = System.nanoTime();
       try (BackupDirectory backupDirectory = environment.open()) {
-        // Compare before creating the backup, which takes long. A store that was rolled back would
-        // sell the same units a second time meanwhile.
+        // Compare the store with the existing backups first, because creating a full backup takes
+        // long. If the store was rolled back, the comparison stops its sales. Otherwise that store
+        // would sell already sold units again while the backup is being created.
         var _ = environment.compare(backupDirectory);
         upkeep.trust(environment.create(backupDirectory, store.config()));
         found = search(store);
@@ -340,8 +343,9 @@ public final class BackupUpdater implements Closeable {
 
   private @Nullable RestorePoint continued(IncrementWriter store, BackupDirectory backupDirectory)
       throws IOException, InterruptedException {
-    // Skip the backups of older formats, whose manifests lack the field "taken". An older release
-    // would accept such a backup, and would restore it without its increments.
+    // Add no increments to a backup of an older format, whose manifest lacks the field "taken". An
+    // older release of toyctl can read that format but knows nothing of increments, so it would
+    // silently restore the backup without them.
     List<BackupFiles> backups =
         backupDirectory.all().stream()
             .filter(backup ->

@@ -43,8 +43,8 @@ record CheckDirectory(Path parent, List<Node> nodes, LongSupplier spareBytes) {
   }
 
   /**
-   * Returns a directory below {@code parent} whose check must leave 1 GiB of the disk free, or a
-   * tenth of the disk if that is less.
+   * Returns a {@code CheckDirectory} below {@code parent} with the usual limit on disk space: the
+   * check must leave 1 GiB of the disk free, or a tenth of the disk if that is less.
    */
   static CheckDirectory in(Path parent, List<Node> nodes) {
     File disk = parent.toFile();
@@ -68,9 +68,10 @@ record CheckDirectory(Path parent, List<Node> nodes, LongSupplier spareBytes) {
   }
 
   /**
-   * Returns the prefix of the directory's name. The directories of {@link #scratch} have a
-   * different prefix, so that it never deletes the abandoned directory of a check. Nodes may still
-   * run there, and only another check knows which nodes to kill.
+   * Returns the prefix of the directory's name. Creating a directory also deletes the abandoned
+   * directories with the same prefix. The directories of {@link #scratch} have their own prefix, so
+   * that {@code scratch} never deletes the abandoned directory of a check. Nodes may still run in
+   * that directory, and only a check has the list of the nodes to kill.
    */
   private String prefix() {
     return nodes.isEmpty() ? "toystore-backup-files-" : "toystore-backup-check-";

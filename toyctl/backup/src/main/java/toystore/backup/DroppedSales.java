@@ -55,9 +55,11 @@ public record DroppedSales(
 
   /**
    * Returns the time up to which the list of lost sales is known to be complete. This is the time
-   * of the list's newest line, but at most the given time. The given time alone would promise too
-   * much: a restore point gets its time after its rows were read, so a sale just before that time
-   * may be in no backup.
+   * of the list's newest line, but at most {@code restorePointMs}.
+   *
+   * <p>The list need not be complete up to {@code restorePointMs} itself. A restore point gets its
+   * timestamp only after its rows were read, so a sale just before that timestamp may be in no
+   * backup.
    *
    * @param restorePointMs the time of the last restore point from which the list was made
    */
@@ -76,10 +78,10 @@ public record DroppedSales(
   }
 
   /**
-   * Returns the lowest order number that the store may assign a second time. This is at most the
-   * number of the first lost order. It is also at most the next order number after each of the
-   * given restore points, because the lost history may have had further orders that reached no
-   * backup.
+   * Returns the lowest order number that the store may assign a second time. The result is the
+   * minimum of two kinds of numbers: the numbers of the lost orders, and for each restore point in
+   * {@code ends}, the number that follows its last order. The second kind counts because the store
+   * may have lost further orders that were placed after the restore point and reached no backup.
    */
   public long firstReused(List<RestorePoint> ends) {
     long afterEnds = ends.stream().mapToLong(end -> end.head().orders()).min().orElseThrow();
@@ -90,13 +92,16 @@ public record DroppedSales(
   }
 
   /**
-   * The evidence that one restore point gives about a store which lacks some of its rows.
+   * The result of comparing one restore point with a store that lacks some of its rows. {@link
+   * LossProof} uses it to decide whether the store has really lost sales.
    *
    * @param lost the lost rows, but only those that a majority of the replicas is known to have had
-   * @param sameStore whether the store has the first journal record of the restore point
-   * @param histories the hashes that identify the restore point's history; see {@link
-   *     WentBack.State}. They belong to its last {@code Begun} or {@code Restored} record, and to
-   *     the {@code WentBack} records after that
+   * @param sameStore whether the store's journal and the restore point's journal have the same
+   *     first record
+   * @param histories the running hashes by which the restore point's history can be recognised:
+   *     that of its last {@code Begun} or {@code Restored} record (a start or a restore), and those
+   *     of the {@code WentBack} records (rollbacks) after it. They are compared with the store's
+   *     hash in {@link WentBack.State}
    */
   record Evidence(DroppedSales lost, boolean sameStore, Set<String> histories) {}
 
@@ -119,8 +124,8 @@ public record DroppedSales(
 
   /**
    * Returns the changes in the restore points {@code ends} that are not in {@code kept}. It reads
-   * the restore point with the most rows first, so that it can skip the restore points which that
-   * one contains.
+   * the restore point with the most rows first. A smaller restore point can then be skipped if all
+   * its rows were already seen.
    *
    * @param known the running hashes of lost rows to leave out
    */

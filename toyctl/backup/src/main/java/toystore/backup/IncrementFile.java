@@ -71,8 +71,9 @@ final class IncrementFile implements Closeable {
     default void order(LoggedOrder order) throws IOException {}
 
     /**
-     * Receives the quantities that the increment's orders have ordered, and the units that its
-     * journal records have moved, for each product and pool.
+     * Receives the increment's totals, by the name of the product or pool. {@code ordered} has the
+     * quantities in the increment's orders. {@code moved} has the units that its journal records
+     * have reserved, ordered or returned.
      */
     default void units(Map<String, Long> ordered, Map<String, Units> moved) {}
   }

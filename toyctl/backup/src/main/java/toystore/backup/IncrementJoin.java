@@ -35,10 +35,11 @@ import toystore.toyctl.cluster.RowProgress;
  * read increments. The result is temporary, and refers to the large files of the base through
  * symbolic links. The same restore point always produces the same rows.
  *
- * <p>{@link #intoBase} copies such a temporary backup into a new permanent backup with files of the
- * usual size. Meanwhile the old backup keeps getting increments, and the first increment of the new
- * backup repeats their rows. So the two backups overlap, and either can be deleted without harming
- * the other.
+ * <p>{@link #intoBase} copies the temporary result into a new permanent backup with files of the
+ * usual size. While it does so, the continuous backup keeps adding increments to the old backup.
+ * When the continuous backup switches to the new backup, it copies the rows of these last
+ * increments again, into the first increment of the new backup. So neither backup depends on the
+ * other, and either can be deleted.
  */
 final class IncrementJoin implements IncrementFile.Sink {
   private final Map<String, Stock> products = new LinkedHashMap<>();

@@ -48,9 +48,10 @@ record IncrementWriter(
     RestorePointReader.Found now = store.read(last.mark());
     boolean confirmed = store.majority().confirms(now.head());
     CatalogEdits edits = now.edits();
-    // whole() is true if another catalog process answers than the last time. Every restore,
-    // recovery and heal starts a new catalog process, and so does a change of the settings. So this
-    // is the time to check the store's history, and to save the settings below.
+    // edits.whole() means that the catalog has sent all products, because the last increment came
+    // from a different catalog process. Every restore, recovery and heal starts a new catalog
+    // process, so check here that the store still has the backup's history. A change of the
+    // settings also starts a new process, so the header below saves the settings in this case too.
     if (edits.whole() && !store.continues(last)) {
       throw new OtherHistoryException(last);
     }
@@ -125,9 +126,9 @@ record IncrementWriter(
         CheckedRows<LoggedOrder> orders = sources.orders()) {
       while (journal.next() < to.records()) {
         JournalRecord record = records.read(journal.next(), journal::add);
-        // Never add the record of a restore to a backup from before that restore. A host that
-        // missed the restore can return with the old history, and will then add increments to this
-        // backup.
+        // Never add the journal record of a restore to a backup from before that restore. The
+        // backup must stay in the old history, because a host that missed the restore can return
+        // and add further increments of that history to it.
         if (record.entry() instanceof JournalEntry.Restored) {
           throw new OtherHistoryException(last);
         }

@@ -129,10 +129,12 @@ public record Increments(BackupDirectory directory, BackupFiles backup) {
   }
 
   /**
-   * Reads and checks the increments up to number {@code last}, and returns the last restore point
-   * that is not later than {@code untilMs}. It stops at the first increment with a later time. If
-   * the clock was set back, a subsequent increment can have an earlier time again, but it contains
-   * later changes.
+   * Reads and checks the increments up to number {@code last}, and stops at the first increment
+   * whose time is after {@code untilMs}. Returns the restore point before that increment, or the
+   * last restore point if there is no such increment.
+   *
+   * <p>If the clock was set back, a subsequent increment can have a time before {@code untilMs}
+   * again. It is not used, because it builds on changes that were made after {@code untilMs}.
    *
    * @throws GapException if an increment is missing or damaged
    */

@@ -11,12 +11,15 @@ import toystore.internal.stored.journal.JournalRecord;
 import toystore.internal.stored.order.LoggedOrder;
 
 /**
- * Tells whether a running store, or a backup that is being restored, contains a given row of
- * another backup. A row is an order or a journal record. Rows are compared by their running hash,
- * which also covers all earlier rows. So if one row matches, all rows before it match too.
+ * The rows that a store keeps: those of a running store, or of the backup from which a store is
+ * being restored. A row is an order or a journal record. To find lost sales, callers read the rows
+ * of other backups, and ask this class whether each row is among the kept rows. Rows are compared
+ * by their running hash, which also covers all earlier rows. So if one row matches, all rows before
+ * it match too.
  *
- * <p>If the store or the restored backup cannot be read, the methods throw an {@link
- * UncheckedIOException}. Callers treat a plain {@code IOException} as damage in the other backup.
+ * <p>If the kept rows cannot be read, the methods throw an {@link UncheckedIOException}. They avoid
+ * a plain {@code IOException}, because callers would mistake it for damage in the other backup that
+ * they are reading.
  */
 final class KeptRows implements Closeable {
   private final OrderHead head;
@@ -27,7 +30,8 @@ final class KeptRows implements Closeable {
   private long rowsRead;
 
   /**
-   * @param archived the number of orders that the store has archived. They count as contained
+   * @param archived the number of orders that the store has archived. {@link #hasOrder} returns
+   *     true for these orders without comparing their hashes
    */
   KeptRows(OrderHead head, long archived, RowSources sources, Runnable progress) {
     this.progress = progress;

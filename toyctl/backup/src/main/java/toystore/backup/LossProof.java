@@ -48,8 +48,9 @@ public final class LossProof {
   }
 
   /**
-   * Returns the restore points whose missing data is known to have been committed: the store lacks
-   * an order or record of theirs that a majority of the replicas once had.
+   * Returns those of the restore points that have a committed row which the store lacks. A row is
+   * an order or a journal record, and it counts as committed if a majority of the replicas is known
+   * to have had it.
    */
   public List<RestorePoint> confirmed(List<RestorePoint> ends)
       throws IOException, InterruptedException {
@@ -86,26 +87,32 @@ public final class LossProof {
   }
 
   /**
-   * Returns whether a restore point proves a loss although a restore separates its history from the
-   * store's present history. Two conditions must hold: the restore point comes from this store and
-   * not from a trial, and the operator has not yet been told of the loss.
+   * Returns whether a restore point proves a loss even though it belongs to another history than
+   * the store does, because a restore has happened between the two. Two conditions must hold: the
+   * restore point comes from this store and not from a trial, and the operator has not yet been
+   * told of the loss.
    *
-   * @param rescues the store's restores, recoveries, heals and accepted losses
+   * @param rescues the events in the store's journal at which an operator was told that data may be
+   *     lost: restores, recoveries, heals and accepted losses
    */
   private boolean provesAcrossRestore(RestorePoint end, List<Restore> rescues)
       throws IOException, InterruptedException {
     long endMs = end.state().timeMs();
     List<Restore> later = rescues.stream().filter(rescue -> rescue.timeMs() >= endMs).toList();
     if (later.isEmpty()) {
-      // The restore point is newer than all of the store's rescues. It comes from this store only
-      // if it was made from this data directory on this host, because a trial runs in another data
-      // directory.
+      // The store has had no restore or other rescue since the restore point was made. So it only
+      // remains to rule out a trial. A trial runs in another data directory, so check that the
+      // backup was made from this data directory on this host.
       return BackupMarks.hasOrigin(directory, end.backup(), notes.data());
     }
-    // Any rescue after the restore point may already have told the operator of the loss. This host
-    // knows only what its own restore listed, so that restore must be the only later rescue. The
-    // restore point must also be older than that restore. If this store is a trial, the original
-    // store keeps selling, and those newer sales are no loss of the trial.
+    // The store has had a restore or another rescue since the restore point was made, and that
+    // rescue may already have reported the lost sales to the operator. The notes on this host
+    // record only the sales that this host's own restore reported. So the loss is proven only if
+    // that restore is the only rescue since the restore point.
+    //
+    // The restore point must also be older than that restore. Otherwise this store could be a
+    // trial, and the restore point could contain sales that the original store has made since. The
+    // trial has not lost those sales.
     BackupNotes.Restored own = notes.restored();
     return own != null
         && endMs < own.timeMs()

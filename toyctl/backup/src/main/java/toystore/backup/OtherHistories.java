@@ -31,8 +31,9 @@ public final class OtherHistories implements IncrementFile.Sink {
 
   /**
    * The last restore point of each backup that must still be read, sorted by the length of its
-   * journal, the longest last. A backup is removed from this list when its last record is found in
-   * another intact journal.
+   * journal, the longest last. If a backup's last journal record turns up while another intact
+   * journal is being read, that journal contains all the backup's records. The backup is then
+   * removed from this list without being read.
    */
   private final List<RestorePoint> unread = new ArrayList<>();
 
@@ -89,7 +90,11 @@ public final class OtherHistories implements IncrementFile.Sink {
     return changedTickets;
   }
 
-  /** Reads the intact part of a damaged backup. Another backup may contain the remaining rows. */
+  /**
+   * Collects the changes of tokens and tickets from one backup, up to the restore point {@code
+   * end}. If the backup is damaged, reads only its intact part. Another backup may contain the
+   * remaining rows.
+   */
   private void read(RestorePoint end) throws IOException {
     tokens.beginHistory();
     tickets.beginHistory();

@@ -36,8 +36,8 @@ public record RestorePointChoice(BackupDirectory directory) {
       Pattern.compile("(?s)(.*)\\+([0-9]{1,9})(?:@([0-9]{1,15}))?");
 
   /**
-   * The tolerance for clocks. If the times of two restore points differ by no more than this, the
-   * one with more data counts as the later one.
+   * The assumed maximum error of a clock, in milliseconds. If the times of two restore points
+   * differ by no more than this, the restore point with more data counts as the later one.
    */
   private static final long CLOSE_MS = 60_000;
 
@@ -117,9 +117,10 @@ public record RestorePointChoice(BackupDirectory directory) {
       directory
           .warnings()
           .accept(doing + " this store's last backup; a restore would stop, because " + e.why());
-      // If a restore wrote the note, the name has the form BACKUP+N. Use exactly that restore point
-      // then, because the backup's later increments belong to the history before the restore.
-      // Otherwise use the backup's newest restore point.
+      // The noted name has the form BACKUP+N if this store was restored from that restore point. In
+      // that case use exactly that restore point, because the backup's later increments contain
+      // changes that the restore has dropped. If the name is that of a plain backup, use the
+      // backup's newest restore point.
       return choose(own, WITH_INCREMENT.matcher(own).matches() ? null : Long.MAX_VALUE, all -> all)
           .files();
     }
@@ -202,10 +203,12 @@ public record RestorePointChoice(BackupDirectory directory) {
     RestorePoint newest = latest(others);
     for (RestorePoint end : others) {
       Increments.GapException gap = gaps.get(end.backup());
-      // A missing or damaged increment in an older backup is harmless if the continuous backup has
-      // moved on to the newest backup, which then contains the same changes. If the newest backup
-      // has no increments, that move is not certain, so a gap in the backup just before it is an
-      // error too.
+      // Fail if a gap (a missing or damaged increment) may hide changes that the chosen restore
+      // point lacks. That is the case for a gap in the chosen backup or in a later one. A gap in an
+      // older backup is harmless if the continuous backup has switched to the chosen backup, which
+      // then contains the same changes. But if the chosen backup has no increments, the continuous
+      // backup may still have been writing to the backup just before it. A gap in that backup is
+      // then an error too.
       if (gap != null
           && backups.indexOf(end.backup())
               >= backups.indexOf(newest.backup()) - (newest.increment() == 0 ? 1 : 0)) {
@@ -232,8 +235,9 @@ public record RestorePointChoice(BackupDirectory directory) {
   }
 
   /**
-   * Leaves out the restore points that the store has abandoned, because an operator has accepted
-   * their loss. The restore point with the latest time always stays.
+   * Returns the restore points without the abandoned ones. A restore point is abandoned if an
+   * operator has accepted that the store continues without its sales. The restore point with the
+   * latest time is always returned, even if it is abandoned.
    */
   private List<RestorePoint> withoutAbandoned(List<RestorePoint> ends) throws IOException {
     long lastMs = ends.stream().mapToLong(end -> end.state().timeMs()).max().orElseThrow();

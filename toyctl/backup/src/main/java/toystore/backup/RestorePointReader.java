@@ -30,17 +30,19 @@ import toystore.toyctl.cluster.verify.StockReader;
  * <p>The orders and the catalog have separate Raft logs, so no single request reads both. The
  * reader uses the catalog's <i>mark</i>, a counter that changes with each edit of a product but not
  * with a sale. It reads the mark, then the head (the end of the orders and the journal), and then
- * the mark again. If the two marks are equal, the products and the head both belong to the instant
- * at which the head was read. Otherwise it tries again.
+ * the edited products with the mark again. If the two marks are equal, no product was edited in
+ * between, so the products and the head both belong to the instant at which the head was read.
+ * Otherwise it tries again.
  *
- * <p>Edits that never pause must not block the backup. So the reader finally accepts products that
- * were read just after the head. This is safe, because these products still include every product
- * and every unit that the orders need.
+ * <p>A constant stream of edits must not block the backup. So after some attempts, the reader
+ * accepts products that are slightly newer than the head. This is safe, because the newer catalog
+ * still has every product that the orders refer to, and its stocked quantities still include the
+ * ordered units.
  */
 final class RestorePointReader {
   /**
-   * How long the reader keeps trying to read the head between two edits of the catalog. It makes at
-   * least {@link #TRIES} attempts, even if they take longer.
+   * How long the reader keeps retrying while edits of the catalog overlap its reads of the head. It
+   * makes at least {@link #TRIES} attempts, even if they take longer.
    */
   static final Duration PATIENCE = Duration.ofMillis(500);
 

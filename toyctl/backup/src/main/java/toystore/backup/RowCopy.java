@@ -20,8 +20,9 @@ import toystore.toyctl.cluster.RowProgress;
 
 /**
  * Writes the files with the rows of a backup, which are either its orders or its journal records.
- * It reuses the full files of earlier backups where it can. Each row is checked against its running
- * hash, also in a reused file. Memory use does not depend on the number of rows.
+ * If an earlier backup has a file with the same {@code rowsPerFile} rows, it reuses that file. Each
+ * row is checked against its running hash, also in a reused file. Memory use does not depend on the
+ * number of rows.
  */
 final class RowCopy {
   /**
@@ -129,9 +130,10 @@ final class RowCopy {
    * Adds an intact copy of the next file to the new backup, and returns false if there is none.
    *
    * <p>Backups share files through hard links to save space. But a backup never shares a file with
-   * the backup directly before it, because one bad block would otherwise damage all backups. So
-   * this method first tries to link to an older copy. It uses the newest copy last, and then copies
-   * its bytes.
+   * the backup directly before it. Otherwise all backups would link to a single file, and one bad
+   * disk block would damage them all. So this method first tries to link to one of the older
+   * copies. Only if none of them is intact does it use the newest copy, and it then copies the
+   * bytes instead of linking.
    */
   private boolean reuse(List<Earlier> copies) throws IOException {
     for (int i = 1; i <= copies.size(); i++) {

@@ -13,9 +13,9 @@ import toystore.settings.Topology.Node;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
 /**
- * The client for the stop of sales, which takes effect when backups prove that a store has lost
- * sales. It asks the order leader whether sales are stopped, reports a loss to stop them, and
- * accepts a loss to resume them.
+ * Stops and resumes the sales of a store through its order leader. Sales are stopped when the
+ * backups prove that the store has lost sales. This client asks whether sales are stopped, reports
+ * a loss to stop them, and accepts a loss to resume them.
  */
 public record SalesStop(StoreConfig config, NodeClient client, Duration timeout) {
   public WentBack.State state() throws IOException, InterruptedException {
@@ -27,8 +27,10 @@ public record SalesStop(StoreConfig config, NodeClient client, Duration timeout)
   }
 
   /**
-   * Accepts the loss, so that the store sells again. The store reuses the order numbers from {@code
-   * firstOrder} on, so each request that changes such an order must then include the order's proof.
+   * Accepts the loss, so that the store sells again. The store gives the order numbers from {@code
+   * firstOrder} on to new orders, so such a number can also mean a lost order. Each request that
+   * changes an order with such a number must then include the order's proof, which tells the two
+   * orders apart.
    */
   public void accept(long firstOrder) throws IOException, InterruptedException {
     report(new WentBack.Report("", new WentBack(firstOrder, true)));

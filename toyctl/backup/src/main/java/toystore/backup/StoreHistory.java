@@ -29,9 +29,10 @@ record StoreHistory(NodeClient client, Duration timeout) {
    * Returns whether the orders of a backup are the first orders of the store. It is enough to
    * compare the backup's last order, because its running hash depends on all earlier orders.
    *
+   * <p>It also returns false if the store has archived orders that come after the backup's last
+   * order. Neither the backup nor the store has those orders, so the two together have a gap.
+   *
    * @param replica an order replica
-   * @return false also if the backup ends before the store's last archived order, because the store
-   *     could not provide the orders in between
    * @throws IOException if the replica does not answer
    */
   boolean beginsWith(OrderHead backup, Node replica) throws IOException, InterruptedException {

@@ -26,9 +26,12 @@ import toystore.internal.stored.ticket.DroppedTicket.Change;
 
 /**
  * Finds the changes of tickets that a restore must apply again: admissions, undone admissions and
- * replacements of codes (docs/internals/design/tickets.md#after-a-restore). These are changes that
- * other histories in the backups have for orders of the restored backup, and that the restored
- * backup lacks. Only these missing changes are kept in memory.
+ * replacements of codes (docs/internals/design/tickets.md#after-a-restore).
+ *
+ * <p>The <i>restored backup</i> is the state to which the store is being restored. Other backups
+ * may contain later changes of the tickets that it has, and this class calls each of these backups
+ * an <i>other history</i>. It reads them, and keeps in memory only the changes that the restored
+ * backup lacks.
  */
 final class TicketHistory implements Closeable {
   /**
@@ -58,12 +61,12 @@ final class TicketHistory implements Closeable {
     private long sharedRecords;
 
     /**
-     * Returns this history's changes of a subject that come after {@code last}. The result is empty
-     * if this history has a different order under that number, or does not contain the change
-     * {@code last}.
+     * Returns the changes that this history has in the sequence {@code subject} after the change
+     * {@code last}. The result is empty if the ticket's order number belongs to a different order
+     * in this history, or if this history does not contain the change {@code last}.
      *
-     * @param last the last record about the subject in the restored backup, or null if there is
-     *     none
+     * @param last the restored backup's last journal record in the sequence {@code subject}, or
+     *     null if there is none
      */
     List<Change> after(Subject subject, @Nullable JournalRecord last) {
       List<Change> changes = dropped.getOrDefault(subject, List.of());
@@ -95,8 +98,9 @@ final class TicketHistory implements Closeable {
     Other other = others.getLast();
     if (kept.hasRecord(record.number(), record.hash())) {
       other.sharedRecords = record.number() + 1;
-      // A shared record shows that the orders before it are shared too. The records of a restore
-      // are an exception, because they can be identical in histories with different orders.
+      // If both histories have this journal record, they also have the same orders up to it. That
+      // does not hold for a record that a restore has added, because such a record can be identical
+      // in histories with different orders.
       other.sharedOrders = record.entry().fromRestore() ? other.sharedOrders : record.ordersAfter();
     } else if (record.entry() instanceof TicketEntry entry
         && entry.order() < restored.manifest().orders().count()) {
@@ -119,9 +123,10 @@ final class TicketHistory implements Closeable {
   }
 
   /**
-   * Compares the orders of the other history's full backup with the restored orders, if a change
-   * concerns an order that is not yet known to be shared. The journals cannot always decide this,
-   * because a purchase can create an order without a journal record.
+   * Finds out how many orders the other history shares with the restored backup, by comparing the
+   * orders of its full backup {@code base} one by one. It does so only if a collected change
+   * belongs to an order that is not yet known to be shared. Comparing the journals is not always
+   * enough, because a purchase can create an order without a journal record.
    */
   void compareOrders(BackupFiles base) {
     Other other = others.getLast();
@@ -179,12 +184,13 @@ final class TicketHistory implements Closeable {
   }
 
   /**
-   * Returns the changes of a subject that the restored store must apply. They come from the history
-   * that has the most changes.
+   * Returns the changes in the sequence {@code subject} that the restored store must apply. They
+   * come from the history that has the most changes in this sequence.
    *
-   * <p>If two histories contradict each other, the result is the cautious choice. For admissions,
-   * the ticket ends up as admitted. For replacements, the ticket gets a new code, so that no code
-   * of either history is valid.
+   * <p>If two histories contradict each other, the result is the cautious choice. If they disagree
+   * about admissions, the ticket ends up as admitted, so that it cannot be used again at that door.
+   * If they disagree about replacements, the ticket gets a new code, so that no code of either
+   * history is valid.
    */
   private List<Change> due(Subject subject, @Nullable JournalRecord lastKept) {
     List<List<Change>> known =

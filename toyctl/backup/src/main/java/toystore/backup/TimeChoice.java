@@ -92,9 +92,9 @@ record TimeChoice(BackupDirectory directory, List<BackupFiles> backups, long unt
   }
 
   /**
-   * Returns the time at which the history of {@code later} branched off, for example after a
-   * rollback. This is the time of its first order or journal record that {@code other} lacks, or
-   * {@link Long#MAX_VALUE} if there is none.
+   * Returns the time at which the history of {@code later} branched off from that of {@code other},
+   * for example after a rollback. This is the time of the first order or journal record that {@code
+   * later} has and {@code other} lacks, or {@link Long#MAX_VALUE} if there is none.
    */
   private static long divergenceMs(BackupFiles later, BackupFiles other) throws IOException {
     try (KeptRows common = KeptRows.of(other);

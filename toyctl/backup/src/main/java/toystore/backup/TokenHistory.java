@@ -18,9 +18,11 @@ import toystore.internal.stored.token.TokenTable;
 
 /**
  * Finds the secrets of access tokens that were revoked or replaced in any backup, so that a restore
- * does not make them valid again. Each change is matched by the hash of the secret that it ended,
- * and that hash is unique. So the backups of other stores and histories can neither revoke an
- * unrelated token nor add one.
+ * does not make them valid again.
+ *
+ * <p>Each revocation or replacement is stored under the hash of the old secret, which is unique.
+ * The restored store repeats the change only if it has a valid token with exactly that secret. So a
+ * backup of another store or history can neither revoke an unrelated token nor add a token.
  */
 final class TokenHistory {
   private final Map<String, TokenChange> ended = new HashMap<>();
@@ -28,8 +30,8 @@ final class TokenHistory {
   private TokenTable table = TokenTable.NONE;
 
   /**
-   * Reads the next journal record of the restored backup. Pass all these records before those of
-   * any other history.
+   * Processes the next journal record of the backup that is being restored. Pass all records of
+   * that backup to this method before passing the records of any other backup to {@link #add}.
    */
   void keep(JournalRecord record) {
     add(record);
@@ -44,8 +46,8 @@ final class TokenHistory {
     if (record.entry() instanceof TokensChanged(var change)) {
       for (StoredToken token : table.tokens()) {
         if (token.name().equals(change.ended()) && token.untilMs() == null) {
-          // If two histories have ended the same secret in different ways, revoke the token, and
-          // trust neither of the replacement secrets.
+          // If two backups disagree about how the same secret was revoked or replaced, revoke the
+          // token. Neither backup's replacement secret then becomes valid.
           ended.merge(
               token.hash(),
               new TokenChange(change.id(), token.name(), 0, change.added()),

@@ -49,9 +49,10 @@ public final class CompareCommand extends ToyctlCommand {
       var _ = accept && resumeSales();
       return code;
     } catch (IOException | ToyctlException e) {
-      // Keep the warning about the lost sales, and tell the user how to remove it. The command
-      // cannot tell a bucket that is only unreachable from one that was deleted, or whose
-      // credentials were revoked.
+      // The backups could not be compared. Even with --accept, keep the saved warning about the
+      // lost sales, because the target may be unreachable only for a while. The command cannot tell
+      // that from a bucket that was deleted, or whose credentials were revoked. So tell the user
+      // how to remove the warning by hand.
       if (accept && noted != null) {
         output.warn(
             "the warning stays; if you have given up the target of its backups, delete "

@@ -74,8 +74,8 @@ public final class FollowCommand extends ToyctlCommand implements BackupUpdater.
     if (every.compareTo(SHORTEST) < 0 || every.compareTo(LONGEST) > 0) {
       throw usage("--every", "must be from 10ms to 1d");
     }
-    // Fail at once if the settings cannot be loaded. An error at the start is a mistake of the
-    // user, not an outage that retrying would outlast.
+    // Fail at once if the settings cannot be loaded. At the start, such an error is a mistake of
+    // the user and not a temporary outage, so retrying would not help.
     var _ = connect();
     // After a boot, the store starts at the same time as this command. Make it delay its first
     // sales until it has been compared with the backups.

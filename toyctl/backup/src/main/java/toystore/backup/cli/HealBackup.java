@@ -112,8 +112,8 @@ final class HealBackup {
 
   /**
    * Warns if the backup has changes of products that the healed catalog lacks. A heal cannot take
-   * them from the backup, because products have no hash chain that shows whether they fit. Only a
-   * restore of the catalog brings them back.
+   * these changes from the backup. Unlike orders, they have no hash chain, so it cannot verify that
+   * they continue the catalog's own data. Only a restore of the catalog brings them back.
    */
   static void compareCatalog(CommandContext context, StoreConfig config, BackupFiles backup)
       throws IOException, InterruptedException {
@@ -121,8 +121,8 @@ final class HealBackup {
     if (saved == 0) {
       return;
     }
-    // Changes are numbered from 0, so this asks the catalog for the last change that the backup
-    // has.
+    // Ask the catalog for the backup's last change. Changes are numbered from 0, so that change has
+    // the number saved - 1, and is the first change after saved - 2.
     Encoded<?> last =
         new StockReader(config, context.clients().nodes(config))
             .ask(
@@ -135,8 +135,9 @@ final class HealBackup {
           .output()
           .warn(
               "the backup has changes of products that the catalog has lost. Restore the catalog alone, which keeps all orders");
-      // Name this backup in the suggested command. A continuous backup will soon save the healed
-      // catalog, and the newest restore point will then lack these changes too.
+      // Put the name of this backup into the suggested restore command. Without a name, the command
+      // would restore the newest restore point. A continuous backup will soon save the healed
+      // catalog, so the newest restore point will lack these changes too.
       context
           .output()
           .hint(

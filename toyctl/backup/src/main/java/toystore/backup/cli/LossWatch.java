@@ -39,9 +39,10 @@ import toystore.toyctl.cluster.ToyctlException;
  * <p>A restore drops later sales on purpose, and lists them for the operator. Such a loss is
  * <i>known</i>, and causes no warning.
  *
- * @param marks whether to write marker files into the backups whose loss is known. Only the
- *     commands that create backups do so, because a trial restore into another data directory must
- *     leave the backups unchanged
+ * @param marks whether to record a known loss in the backups that contain the lost sales, by adding
+ *     a marker file to each. It is true only in the commands that create backups. Other commands
+ *     may run for a trial (a restored copy beside the real store), which must leave the real
+ *     store's backups unchanged
  */
 public record LossWatch(CommandContext context, BackupDirectory directory, boolean marks) {
   /**
@@ -70,9 +71,10 @@ public record LossWatch(CommandContext context, BackupDirectory directory, boole
       List<RestorePoint> ends, List<RestorePoint> confirmed, LossList list, LossProof proof) {}
 
   /**
-   * Returns the directory of this host's last backup, or else the default directory if that exists.
-   * Returns null if there is neither, and also if the last backup is in a bucket, because a start
-   * has no credentials for it.
+   * Returns the directory that contains this host's last backup. If the host has recorded no
+   * backup, returns the default directory of backups, or null if that does not exist. Also returns
+   * null if the last backup is in a bucket, because the command that starts the store has no
+   * credentials for the bucket.
    */
   private static @Nullable String lastFolder(CommandContext context) {
     String last = BackupState.read(context.dataDirectory()).create().target();
@@ -94,8 +96,9 @@ public record LossWatch(CommandContext context, BackupDirectory directory, boole
   }
 
   /**
-   * Ends the delay of sales that {@link #beforeStart} began. If there is no directory of backups,
-   * that method began no delay. Any delay then belongs to a continuous backup, and is left alone.
+   * Ends the delay of sales that {@link #beforeStart} began. Does nothing if there is no directory
+   * of backups, because {@code beforeStart} then began no delay. If sales are delayed nevertheless,
+   * a continuous backup has requested that delay, and will end it itself.
    */
   static void endStart(CommandContext context) {
     if (lastFolder(context) != null) {
@@ -116,7 +119,8 @@ public record LossWatch(CommandContext context, BackupDirectory directory, boole
                   answered.set(!directory.all().isEmpty());
                   var _ = new LossWatch(context, directory, false).warn(context.output()::warn);
                 } catch (ClosedByInterruptException | InterruptedException _) {
-                  // The code below has interrupted this thread, and warns that it has given up.
+                  // The thread that waits below has timed out and interrupted this thread. It
+                  // prints the warning itself.
                 } catch (IOException e) {
                   context.output().warn(NOT_COMPARED + FailureText.reasonWithPath(e));
                 }
@@ -211,9 +215,10 @@ public record LossWatch(CommandContext context, BackupDirectory directory, boole
   }
 
   /**
-   * Lists the sales of these restore points that the store lacks. The result is empty if the store
-   * lacks only sales that were already listed for the operator, and internal journal records. The
-   * loss of these restore points then counts as known.
+   * Lists the sales that these restore points have and the store lacks. The result is empty if
+   * nothing new is missing: each missing row is either a sale that was already listed for the
+   * operator, or an internal journal record. In that case, the loss of these restore points counts
+   * as known.
    */
   public Found list(List<RestorePoint> ends) throws IOException, InterruptedException {
     Set<String> known = ends.isEmpty() ? Set.of() : notes().knownRows();
@@ -288,7 +293,8 @@ public record LossWatch(CommandContext context, BackupDirectory directory, boole
    * Saves the list of lost sales and the warning about them, and returns the warning. Returns null
    * if nothing is lost.
    *
-   * @param weighed whether it has been decided if this loss stops the sales
+   * @param weighed whether the caller has already decided if the store must stop selling because of
+   *     this loss. If false, the next comparison tries again to make that decision
    */
   public @Nullable LossNote note(Found found, boolean weighed) throws IOException {
     if (found.ends().isEmpty()) {

@@ -129,9 +129,10 @@ public final class RestoreCommand extends ToyctlCommand {
               + (lastSale == null ? "" : " after " + TimeText.format(lastSale, config.zoneId()))
               + "; compare later payments with the orders");
       listDroppedSales(new LossList(context, dropped), ends, backups, data, config.zoneId());
-      // Record the restore only after its list of dropped sales is saved. Once this note exists, a
-      // comparison with the backups stops the store's sales for any lost sale that the restore has
-      // not listed. So a restore that is killed before it has saved its list must leave no note.
+      // Write the note of the restore only after the list of dropped sales is saved. Once this note
+      // exists, a comparison with the backups treats each missing sale that is not on that list as
+      // a loss, and stops the store's sales. If the note came first and the restore were killed in
+      // between, the sales that it dropped on purpose would stop the store.
       BackupCommand.notes(context).note(new BackupNotes.Restored(begunMs, files.manifest().head()));
       List<String> hosts = BackupSettings.hosts(config);
       if (hosts.size() > 1 && !ends.isEmpty() && context.configFile() == null) {

@@ -37,8 +37,8 @@ import toystore.toyctl.cluster.process.NodeProcess;
  * <p>The recovery changes the files in place, so it needs no disk space for a copy. It has four
  * steps, and each can be repeated after an interruption.
  *
- * <p>Step 1: Both replicas check their files. If the recovery is refused at this point, no file has
- * been moved.
+ * <p>Step 1: The order replica and the catalog replica check their files. If the recovery is
+ * refused at this point, no file has been moved.
  *
  * <p>Step 2: The order replica applies its whole Raft log, because it cannot know which entries
  * were committed. It then adds the same journal records as a restore does.
@@ -47,15 +47,17 @@ import toystore.toyctl.cluster.process.NodeProcess;
  * of the orders. So the catalog keeps only its stocked quantities, and takes the sold and reserved
  * units from the order replica.
  *
- * <p>Step 4: Each replica begins an empty Raft log as the only member of a new group, and {@code
- * nodes.json} lists the other nodes as lost.
+ * <p>Step 4: Each replica begins an empty Raft log as the only member of a new group. The file
+ * {@code nodes.json} lists the other nodes as <i>lost</i>, which means that they were removed from
+ * the store by force.
  *
- * <p>The recovery refuses a replica that was stopped while it was fetching missed rows from another
- * replica, because it can have checkouts without their orders.
+ * <p>The recovery refuses a replica that was stopped while it was catching up by copying orders and
+ * journal records from another replica. Its copy is incomplete, so it can have checkouts without
+ * their orders.
  *
- * <p>{@code backup create --stopped} runs the same steps on copies of the replicas, but adds no
- * records of a restore. {@code heal} runs them in a store that already has only one replica in each
- * group, and lists no node as lost.
+ * <p>{@code backup create --stopped} runs the same steps on copies of the replicas, but skips the
+ * journal records of step 2. {@code heal} runs the steps in a store that already has only one
+ * replica in each group, and lists no node as lost.
  */
 public final class LastHost {
   /**
@@ -256,9 +258,9 @@ public final class LastHost {
       throws IOException, InterruptedException {
     String failure = await(launcher.launchRecovery(orders, RecoveryFiles.Task.REBUILD, backup));
     if (failure != null && failure.contains(ExitReason.OUT_OF_MEMORY)) {
-      // A damaged length field in the old H2 file can make the process run out of memory. Try once
-      // more: the second process detects whether that was the cause, and then does without the old
-      // file.
+      // A damaged length field in the old H2 file can make the process run out of memory. So try
+      // once more. The second process can detect that damage caused the crash, and then builds the
+      // new H2 file without reading the old file.
       failure = await(launcher.launchRecovery(orders, RecoveryFiles.Task.REBUILD, backup));
     }
     if (failure != null) {
@@ -274,8 +276,9 @@ public final class LastHost {
     for (Node replica : kept) {
       String failure = run(launcher, replica, RecoveryFiles.Task.CHECK);
       if (failure != null && !failure.contains(Rescues.RESTORE)) {
-        // A process halts when it reads a damaged page of its H2 file. Try once more: the second
-        // process knows of the damage, and checks whether the Raft log can replace the file.
+        // A process halts when it reads a damaged page of its H2 file, and leaves a marker file
+        // that records the damage. So try once more. The second process finds the marker, and
+        // checks whether the H2 file can be rebuilt from the Raft log.
         failure = run(launcher, replica, RecoveryFiles.Task.CHECK);
       }
       if (failure == null) {

@@ -74,7 +74,10 @@ public final class LogFiles {
     return size;
   }
 
-  /** Deletes the old Raft log that a node has kept from before its last change of the engine. */
+  /**
+   * Deletes the old Raft log that a replica has kept beside its current log. A change of the engine
+   * and a recovery both replace the log, and leave the old log behind.
+   */
   public static void deletePrevious(Path nodeDirectory) throws IOException {
     Path log = log(nodeDirectory);
     if (Files.exists(log)) {

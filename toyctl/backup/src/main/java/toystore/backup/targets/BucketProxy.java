@@ -107,9 +107,11 @@ final class BucketProxy implements ExecutionInterceptor {
       if (getRequestorType() != RequestorType.PROXY) {
         return null;
       }
-      // Detect a refused login. Without HTTPS, the password was already sent with the request, so
-      // this call means a refusal. With HTTPS, StallGuard runs each request in a thread of its own,
-      // so a second call from the same thread means that the proxy has refused the password.
+      // The JDK calls this method when the proxy demands a password, so the call can mean that the
+      // proxy has refused the login. Without HTTPS, the request already contained the password, so
+      // every call means a refusal. With HTTPS, the first call for a request is normal, and a
+      // second call means a refusal. StallGuard runs each request in a new thread, so a second call
+      // can be recognised by its thread.
       if (!encrypted || login.length < 2 || Thread.currentThread().equals(asker)) {
         refused.add(address());
       }
