@@ -19,8 +19,9 @@ import toystore.toyctl.cluster.process.NodePorts;
 
 /**
  * Replaces the nodes of an old host with nodes on this host, while clients use the store. Each old
- * node gets a successor with a new name, so the old host can never vote as one of the new nodes. If
- * the plan has no old host, this class only adds nodes.
+ * node gets a successor with a new name. So if the old host still runs or comes back, its replicas
+ * can never vote under the names of the new replicas. If the plan has no old host, this class only
+ * adds nodes.
  *
  * <p>An old replica that is ready leaves its group after its successor has joined, so that the
  * group can tolerate a failure throughout. An old replica that is not ready leaves first, because a
@@ -112,8 +113,9 @@ public final class HostReplacement {
       start(successor, deadline);
     } else if (isReplica && !change().notReady(List.of(old)).isEmpty()) {
       change().leaveGroup(old, deadline);
-      // Do not publish the removal yet. start() publishes it together with the addition, so that a
-      // repeated command finds the successor of the removed node.
+      // Note the removal only in memory for now. start() sends it to the replicas together with the
+      // addition of the successor. So if the command is interrupted and repeated, it never finds
+      // the old node recorded as removed without a recorded successor.
       config = config.withChanges(NodeChanges.removing(old));
       start(successor, deadline);
     } else {

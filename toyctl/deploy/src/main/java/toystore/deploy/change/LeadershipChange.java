@@ -26,9 +26,9 @@ import toystore.toyctl.cluster.nodes.NodeClient;
  * <p>A group is led by the member with the highest id among those that accept leadership. So this
  * class moves the leadership by telling members to decline it or to accept it.
  *
- * <p>A member stops declining by itself if the change's deadline has passed and the intended member
- * does not lead. So a change has no lasting effect if the toyctl process is killed in the middle of
- * it.
+ * <p>Each request to decline has a time limit. When the limit has passed, the member accepts
+ * leadership again on its own, unless the intended new leader leads. So an unfinished change has no
+ * lasting effect if the toyctl process is killed in the middle of it.
  */
 public final class LeadershipChange {
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
@@ -40,8 +40,9 @@ public final class LeadershipChange {
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
   /**
-   * How long a node keeps declining leadership after the deadline of the change. A node that has
-   * given up the leadership for a restart must not become the leader again before it has stopped.
+   * The extra time for which a node keeps declining leadership after the deadline of the change. It
+   * gives a node that is about to be restarted time to stop. Such a node has given up the
+   * leadership, and must not become the leader again before it has stopped.
    */
   private static final Duration STOP_MARGIN = Duration.ofSeconds(10);
 
@@ -62,8 +63,9 @@ public final class LeadershipChange {
    * example because this node's process ends; a member with a higher id restarts; or the leadership
    * is moved again.
    *
-   * <p>If the node does not lead by the deadline, this method makes all members accept leadership
-   * again. Otherwise, the leader could change much later, when nobody expects it.
+   * <p>If the node does not lead by the deadline, this method cancels the change by making all
+   * members accept leadership again. If they kept declining, the leader could change much later,
+   * when nobody expects it.
    *
    * @return false if the node was already the leader
    */
@@ -137,8 +139,9 @@ public final class LeadershipChange {
   }
 
   /**
-   * Makes the other members accept leadership again if this node is the leader. This is needed
-   * after {@link #moveTo}, which makes other members decline for as long as this node leads.
+   * Makes the other members accept leadership again if {@code node} is the leader. An earlier
+   * {@link #moveTo} may have told them to decline for as long as {@code node} leads. They could
+   * then not take over from it.
    */
   private void acceptInsteadOf(Node node, Deadline deadline) throws InterruptedException {
     Map<Node, ProbeResult> probes = probe(config.nodes(node.role()), deadline);
@@ -198,8 +201,9 @@ public final class LeadershipChange {
   }
 
   /**
-   * Tells a node to decline leadership until the deadline, and afterwards as long as the successor
-   * leads.
+   * Tells a node to decline leadership until {@link #STOP_MARGIN} after the deadline. If {@code
+   * successor} is given and leads at that time, the node keeps declining for as long as the
+   * successor leads.
    */
   private void decline(Node node, @Nullable Node successor, Deadline deadline)
       throws InterruptedException {

@@ -48,11 +48,13 @@ public final class NodeChangesClient {
   }
 
   /**
-   * Sends the node changes in the settings to each replica that answers, and then records them in
-   * this host's data directory. The remaining nodes fetch the changes from these replicas.
+   * Sends the additions and removals of nodes that {@code config} contains to each replica that
+   * answers, and then records them in this host's data directory. The remaining nodes fetch the
+   * changes from these replicas.
    *
-   * <p>All commands contact the replicas in the same order. If two commands make contradictory
-   * changes, the first replica therefore refuses the later change.
+   * <p>All commands contact the replicas in the same order. So if two concurrent commands make
+   * contradictory changes, both reach the same replica first, and that replica refuses the change
+   * that arrives later.
    */
   void publish(Path data) throws IOException, InterruptedException {
     for (Node replica : readAll().keySet()) {
@@ -95,9 +97,10 @@ public final class NodeChangesClient {
   }
 
   private Optional<NodeChanges> read(Node replica) throws IOException, InterruptedException {
-    // Skip a replica that has no leader, because it may belong to another history of the store,
-    // such as the one before a restore. If it does belong to this history, it fetches the changes
-    // from the other replicas later.
+    // Skip a replica that knows no leader. Its data may belong to another history of the store,
+    // such as the one before a restore, and its list of nodes would then be wrong. Skipping a
+    // replica of the current history is harmless, because it later fetches the changes from the
+    // other replicas.
     if (!(client.probe(replica, PROBE_TIMEOUT) instanceof ProbeResult.Answered probe)
         || probe.status().leader() == null) {
       return Optional.empty();

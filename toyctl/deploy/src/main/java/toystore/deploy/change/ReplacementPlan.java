@@ -17,8 +17,8 @@ import toystore.toyctl.cluster.ToyctlException;
  */
 public final class ReplacementPlan {
   /**
-   * The number of catalog replicas at which a joining host gets no further one. A new store has the
-   * same limit.
+   * The maximum number of catalog replicas. A joining host gets a catalog replica only if the store
+   * has fewer than this. A new store has the same limit.
    */
   private static final int CATALOG_REPLICAS = 3;
 

@@ -55,8 +55,9 @@ public final class ReplicaChange {
   private static final Set<Integer> MAY_SUCCEED_LATER = Set.of(409, 421, 503);
 
   /**
-   * The least time that must remain for another search for the leader. A shorter search could
-   * wrongly report that the group has no leader.
+   * The minimum time that must remain before the deadline to look up the leader again between two
+   * retries. With less time, the lookup could time out and wrongly report that the group has no
+   * leader.
    */
   private static final Duration SHORTEST_SEARCH = Duration.ofSeconds(1);
 
@@ -103,8 +104,9 @@ public final class ReplicaChange {
    */
   public List<String> add(Node added, Deadline deadline) throws IOException, InterruptedException {
     requireCertificate(added);
-    // The group cannot distinguish a new replica from one that has lost its files. So a replica
-    // without files can join only while all other replicas are ready.
+    // The group cannot distinguish a new replica from one that has lost its files, and has thus
+    // forgotten its votes and entries. To be safe, a replica without files needs an answer from
+    // every other replica before it joins. So all of them must be ready.
     List<Node> silent = notReady(others(added));
     if (!silent.isEmpty()) {
       List<String> names = silent.stream().map(Node::name).toList();
@@ -139,8 +141,9 @@ public final class ReplicaChange {
    * is added or removed. This is true for catalog replicas, and for replicas that {@code
    * NodeChanges} already lists as added.
    *
-   * <p>For any other order replica, the user must run the command on each host. In return, its name
-   * can be used again after a removal, which {@code NodeChanges} does not allow.
+   * <p>For any other order replica, the user must run {@code toyctl member add} or {@code toyctl
+   * member remove} on each host. The advantage is that the name of such a replica can be used again
+   * after its removal. {@code NodeChanges} never allows a removed name to return.
    */
   public static boolean spreadsAutomatically(StoreConfig config, Node replica) {
     return replica.role() == Role.CATALOG || config.topology().changes().added().contains(replica);

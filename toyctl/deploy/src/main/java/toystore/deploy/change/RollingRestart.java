@@ -39,8 +39,9 @@ public final class RollingRestart {
   private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(30);
 
   /**
-   * How long to wait for the member with the highest id to take over the leadership after its
-   * restart. After this time, the rolling restart continues anyway.
+   * How long to wait for the member with the highest id to become the leader after its restart. A
+   * group hands the leadership to that member once it is ready. After this time, the rolling
+   * restart continues anyway.
    */
   private static final Duration TAKEOVER_TIME = Duration.ofSeconds(15);
 
@@ -139,8 +140,9 @@ public final class RollingRestart {
     List<ReadyNode> ready = cluster.restart(unit, stopTime, startTime, progress);
     for (Node node : inGroups) {
       if (config.nodes(node.role()).stream().allMatch(other -> other.id() <= node.id())) {
-        // This node has the highest id, so it will soon take over the leadership. Wait for that. If
-        // the next node stopped at the same time, clients would be delayed by both events.
+        // This node has the highest id in its group, so it will soon take over the leadership. Wait
+        // for that before the next node stops. Otherwise clients would be delayed by the change of
+        // leader and by the stopping node at the same time.
         leadership.waitWhileOtherLeads(node, Deadline.in(TAKEOVER_TIME));
       }
     }

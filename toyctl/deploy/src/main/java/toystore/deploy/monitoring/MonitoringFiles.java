@@ -114,8 +114,9 @@ final class MonitoringFiles {
         + "    file_sd_configs:\n      - files: ["
         + quoted(targetsFile())
         + "]\n"
-        // Include the release number, so that each upgrade makes this file outdated. That restarts
-        // Grafana as well as Prometheus.
+        // Include the release number, so that isOutdated() returns true after each upgrade. toyctl
+        // then restarts both Prometheus and Grafana, so that they load the new release's alerts and
+        // dashboards.
         + "# Written by release "
         + ReleaseCheck.RELEASE
         + ".\n";

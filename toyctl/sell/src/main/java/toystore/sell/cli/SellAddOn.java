@@ -65,8 +65,9 @@ public final class SellAddOn implements AddOn {
   public Optional<String> firstProducts(
       CommandContext context, Path file, ColumnsOption columns, boolean isNewStore) {
     StoreConfig config = context.settings().load();
-    // Only for a new store can a time with an ambiguous zone, or a price that does not fit the
-    // currency, stop the start. An existing store ignores the file.
+    // A new store refuses to start if the file has a time whose zone is ambiguous, or a price that
+    // does not fit the store's currency. An existing store ignores the file, so both checks are
+    // skipped for it.
     Supplier<ZoneId> zone =
         isNewStore ? () -> HostZone.forTypedTime(config.zone()) : config::zoneId;
     // The example toys of the distribution are only for trying the store out, so their prices are

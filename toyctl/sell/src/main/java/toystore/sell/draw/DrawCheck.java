@@ -38,24 +38,27 @@ import toystore.protocol.api.PoolUse;
  * although that checkout is further ahead. This is allowed if the overtaken basket does not fit
  * into the free stock.
  *
- * <p>The feed does not contain the stock. So overtaking is a violation only if the overtaken basket
- * needs no more of any product, and thus of any pool, than the served basket. It would then
+ * <p>The feed does not contain the stock, so the check cannot always tell whether an overtaken
+ * basket would have fitted. It reports a violation only if the overtaken basket needs no more of
+ * any product, and thus of any pool, than the served basket. The overtaken basket would then
  * certainly have fitted too.
  *
- * <p>Overtaking is no violation either if the overtaken checkout expired within the next 30 s,
- * because the store may already have decided to expire it. That delay can be longer when a queue is
- * switched off: the store then needs many rounds to expire all waiting checkouts, and serves new
- * buyers meanwhile. If a checkout was overtaken at a time when this may have been happening, the
- * verdict is unknown.
+ * <p>Overtaking is also allowed if the overtaken checkout expired within the next 30 s. The store
+ * may already have decided to expire that checkout, and records the expiry a little later.
+ *
+ * <p>When a seller switches a queue off, the store expires all waiting checkouts in many batches,
+ * and serves new buyers meanwhile. This can take longer than 30 s. If a checkout was overtaken
+ * while the store may have been emptying the queue in this way, the verdict is {@code UNKNOWN}.
  */
 public final class DrawCheck {
   private static final int MOST_LISTED = 10;
 
   /**
-   * The delay that the check allows between the store's decision to expire a checkout and the
-   * expiry event. The store skips a checkout that it is about to expire, for example because of a
-   * customer's limit, and records the expiry afterwards. So overtaking a checkout within this time
-   * before its expiry is no violation.
+   * The longest delay that the check assumes between the store's decision to expire a waiting
+   * checkout and the expiry event in the feed. The store may decide this, for example, because the
+   * basket exceeds the customer's limit. From then on it skips the checkout, but it records the
+   * expiry only afterwards. So overtaking a checkout within this time before its expiry is no
+   * violation.
    */
   private static final Duration EXPIRY_DELAY = Duration.ofSeconds(30);
 
@@ -163,9 +166,10 @@ public final class DrawCheck {
     long expiringFromMs = Long.MAX_VALUE;
 
     /**
-     * The start of the run of expiries (see {@code runFromMs}) during which this checkout ended, or
-     * {@code Long.MAX_VALUE} if there was no such run. From that time on, the store may have been
-     * expiring the whole queue, including this checkout.
+     * The time from which the store may have been expiring the whole queue, including this
+     * checkout. If this checkout left the queue during a <em>run of expiries</em> (a period in
+     * which waiting checkouts kept expiring; see {@code runFromMs}), this is the start of that run.
+     * Otherwise it is {@code Long.MAX_VALUE}.
      */
     long inRunFromMs = Long.MAX_VALUE;
 
@@ -173,8 +177,9 @@ public final class DrawCheck {
     String outcome = "waiting";
 
     /**
-     * The number of the first draw whose checkouts were all put behind this checkout, or null if
-     * there was no such draw.
+     * The number of the first draw that took place while this checkout waited, and that did not
+     * include it. This checkout stayed ahead of all checkouts of that draw. Null if there was no
+     * such draw.
      */
     @Nullable Integer aheadOf;
 
@@ -200,8 +205,9 @@ public final class DrawCheck {
   private final NavigableMap<Long, Entry> notOvertaken = new TreeMap<>();
 
   /**
-   * The waiting checkouts, grouped by identical baskets. The map key is the basket as a string,
-   * because maps of small numbers have poorly distributed hash codes.
+   * The waiting checkouts, grouped by identical baskets. The map key is the basket encoded as a
+   * string. The basket itself would be a poor map key: it is a map from names to small quantities,
+   * and the hash codes of such maps often collide.
    */
   private final Map<String, NavigableSet<Entry>> byBasket = new HashMap<>();
 
@@ -229,8 +235,9 @@ public final class DrawCheck {
 
   /**
    * The start of the latest <em>run of expiries</em>: a period in which waiting checkouts kept
-   * expiring without having had a turn. Each such expiry adds the time {@link #EXPIRY_DELAY} before
-   * and after it to the run. The run ends at {@code runUntilMs}.
+   * expiring without having had a turn. Each such expiry covers the time from {@link #EXPIRY_DELAY}
+   * before it until the same delay after it. An expiry that occurs before the run has ended extends
+   * the run. The run ends at {@code runUntilMs}.
    */
   private long runFromMs = Long.MAX_VALUE;
 
@@ -388,7 +395,7 @@ public final class DrawCheck {
   /**
    * Returns whether the store may already have been about to expire this checkout at the given
    * time. When a queue is switched off or a closed pool is opened again, the store expires the old
-   * waiting checkouts over many rounds, and serves new buyers meanwhile.
+   * waiting checkouts in many batches, and serves new buyers meanwhile.
    */
   private boolean mayBeExpiring(Entry entry, long timeMs) {
     return timeMs
@@ -497,8 +504,11 @@ public final class DrawCheck {
 
   /**
    * Returns a finding if this checkout waited through the pool's opening but the feed has no draw
-   * for that opening. Otherwise returns null. The finding only makes the verdict unknown and is no
-   * violation, because a seller can give an already open pool an opening time in the past.
+   * for that opening. Otherwise returns null.
+   *
+   * <p>A missing draw only makes the verdict unknown, and is no violation, because it can be
+   * legitimate. A seller can set the opening time of an already open pool to a time in the past,
+   * and that causes no draw.
    */
   private @Nullable String missedDraw(Entry entry, long turnMs) {
     if (opening == null) {
@@ -513,9 +523,9 @@ public final class DrawCheck {
   }
 
   /**
-   * Records that a basket was served ahead of all waiting checkouts with a lower rank. Returns one
-   * of these checkouts whose basket would certainly have fitted too, which is a violation. Returns
-   * null if there is none.
+   * Records that a basket was served, and has thus overtaken all waiting checkouts that are ahead
+   * of the position {@code rank}. If the basket of one of these checkouts would certainly have
+   * fitted too, returns that checkout, and overtaking it was a violation. Otherwise returns null.
    */
   private @Nullable Entry overtake(long rank, Map<String, Integer> basket, long timeMs) {
     Collection<Entry> overtaken = notOvertaken.headMap(rank).values();

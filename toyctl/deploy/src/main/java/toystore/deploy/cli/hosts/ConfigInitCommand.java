@@ -215,9 +215,10 @@ public final class ConfigInitCommand extends ToyctlCommand {
       nodes.append(node("order", id, "-" + id, host, 2));
       nodes.append(node("frontend", id, id == 1 ? "" : "-" + id, host, 3));
     }
-    // With several hosts, a short lease shortens the wait after the loss of a host. A single server
-    // never waits for a lost host, so it keeps the longer default lease, which expires less often
-    // when the server pauses.
+    // After the loss of a host, purchases wait until the cache leases of the front ends have
+    // expired. So a store with several hosts gets a short lease. A single server never waits for a
+    // lost host. It keeps the longer default lease, which is less likely to expire while the server
+    // pauses briefly.
     String lease =
         oneServer
             ? ""

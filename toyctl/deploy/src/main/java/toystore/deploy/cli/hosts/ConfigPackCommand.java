@@ -145,9 +145,10 @@ public final class ConfigPackCommand extends ToyctlCommand {
   }
 
   /**
-   * Returns the files of the data directory that other hosts need in addition to the settings file.
-   * They are needed for a new host, and after a restore or a change of the store's nodes, because
-   * the settings file alone may then not describe the store. Otherwise the list is empty.
+   * Returns the files of the data directory that record the store's current nodes and settings, if
+   * other hosts need them in addition to the settings file. They need them if the tar file is for a
+   * new host, if the store was restored, or if nodes were added or removed. In these cases the
+   * settings file alone may not describe the store. In all other cases, returns an empty list.
    */
   private List<Path> recordedFiles() {
     Path data = context.dataDirectory();
@@ -194,9 +195,9 @@ public final class ConfigPackCommand extends ToyctlCommand {
                         || SHIPPED.matcher(part.relativize(file).toString()).matches()));
       }
     }
-    // The user of the systemd service must be able to read the settings file. So make the file
-    // readable for everybody, unless it lies in the data directory or the certificate directory.
-    // That user becomes the owner of those two directories.
+    // The user of the systemd service must be able to read the settings file, so make the file
+    // readable for everybody. This is unnecessary if the file lies in the data directory or the
+    // certificate directory, because that user becomes the owner of all files there.
     Path settings = settingsFile(issuer.config).toAbsolutePath().normalize();
     files.put(
         settings,

@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
  * The target in which the store's systemd service keeps its backups.
  *
  * @param address the directory, or the address of a bucket
- * @param mountPoint the mount point of the directory's file system. It must be mounted, or the
- *     backups would be written to the local disk underneath it
+ * @param mountPoint the path at which the backup disk is mounted. The backup jobs run only while a
+ *     file system is mounted there, because they would otherwise write to the local disk. It is "/"
+ *     for a bucket, and for a directory whose mount point has not been looked up yet
  * @param credentials the file with the credentials for the bucket, or null for a directory
  */
 record ServiceBackupTarget(String address, Path mountPoint, @Nullable Path credentials) {
@@ -24,9 +25,13 @@ record ServiceBackupTarget(String address, Path mountPoint, @Nullable Path crede
   }
 
   /**
-   * Returns this target with the mount point under which its directory currently lies. If the
-   * existing mount point is deeper, it is kept, because its file system may just not be mounted at
-   * present.
+   * Returns a copy of this target whose {@code mountPoint} is updated from the system's mount
+   * table. A bucket is returned unchanged.
+   *
+   * <p>The method looks up the mount point of the file system that currently contains the backup
+   * directory. If the {@code mountPoint} already stored in this record is a longer path, the copy
+   * keeps the stored value, because the backup disk may only be unmounted temporarily. For example,
+   * a stored {@code /mnt/backup} is not replaced by {@code /}.
    *
    * <p>This method reads only the mount table. It does not access the directory, because an access
    * to a network file system can hang.

@@ -207,8 +207,8 @@ public final class ServiceCommand {
         if (before != null && !before.address().equals(target.address())) {
           Files.deleteIfExists(data.resolve(notes.copy(before.address()).fileName()));
         }
-        // Write an initial status note for the continuous backup, so that the backup is reported as
-        // overdue even if its process never starts.
+        // Write the status file of the continuous backup before that backup has run. The backup is
+        // then reported as overdue even if its process never starts.
         notes.note(notes.copy(target.address()));
       }
       output.outcome(
@@ -290,9 +290,11 @@ public final class ServiceCommand {
     }
 
     /**
-     * Allows the service to create a new store if the data directory contains none. If a service is
-     * already installed for this directory, it only warns, because the store's disk is then more
-     * likely missing than new.
+     * Allows the service to create a new store if the data directory contains none.
+     *
+     * <p>If a service is already installed for this directory, the method only warns of the missing
+     * store, and does not allow a new one. A store has then probably existed there before, and its
+     * disk is just not mounted.
      */
     private void permitFirstStart(Path data) throws IOException {
       StartObstacles obstacles = new StartObstacles(data);

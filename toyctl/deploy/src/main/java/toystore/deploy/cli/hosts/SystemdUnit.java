@@ -67,8 +67,10 @@ record SystemdUnit(
   /**
    * A shell wrapper that tries the command after it up to five times, 120 s apart. Retries are
    * needed because systemd runs a missed backup when the host starts, before the store is ready.
-   * The setting Restart is no alternative: with it, systemd would never list a job that fails
-   * slowly as failed.
+   *
+   * <p>The systemd setting {@code Restart=} cannot replace this wrapper. With that setting, systemd
+   * marks a job as failed only when its restarts exceed a rate limit. A job whose attempts take a
+   * long time to fail stays below that limit, so it would never be listed as failed.
    */
   private static final String FIVE_TRIES =
       "/bin/sh -c 'for try in 1 2 3 4; do \"$$0\" \"$$@\" && exit; sleep 120; done; exec \"$$0\" \"$$@\"' ";
@@ -126,9 +128,9 @@ record SystemdUnit(
   }
 
   /**
-   * Returns the text of the unit that runs the continuous backup. The unit has no {@code
-   * RequiresMountsFor} for the backup disk, because systemd does not restart a unit whose
-   * requirement has failed.
+   * Returns the text of the unit that runs the continuous backup. Unlike the other backup units, it
+   * has no {@code RequiresMountsFor} for the backup disk. If the disk failed to mount, that
+   * requirement would fail, and systemd would not try to start the unit again.
    */
   private static String continuousBackupUnit(String commands) {
     return """
@@ -268,8 +270,9 @@ record SystemdUnit(
   }
 
   /**
-   * Returns the data directory that the text of a unit file specifies, still quoted as in that
-   * text. Returns empty if that directory is {@code data}.
+   * Checks whether the text of a unit file belongs to another store than the one in the directory
+   * {@code data}. If so, returns the data directory of that other store, still quoted as in the
+   * text. Otherwise returns empty.
    */
   static Optional<String> otherStore(String text, Path data) {
     return text.lines()

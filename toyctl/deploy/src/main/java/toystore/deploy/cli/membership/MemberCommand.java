@@ -216,8 +216,8 @@ public final class MemberCommand {
 
     /**
      * Refuses a new order replica if it would spread the store over several hosts while all catalog
-     * replicas stay on one host. A store that already has this layout is exempt, so that it can
-     * still replace its replicas.
+     * replicas stay on one host. The check is skipped if the store already has all catalog replicas
+     * on one of several hosts, so that such a store can still replace its order replicas.
      */
     private static void requireCatalogs(StoreConfig config, Node added) {
       List<Node> others = config.nodes().stream().filter(node -> !node.equals(added)).toList();

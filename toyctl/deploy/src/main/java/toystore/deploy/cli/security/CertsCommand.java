@@ -323,8 +323,9 @@ public final class CertsCommand {
         }
         issuer.renew(name);
       }
-      // Also issue certificates for nodes that have no file here. A host that has taken over the
-      // certificate authority lacks the certificates of the other hosts.
+      // Also issue certificates for nodes that have no certificate file on this host. Such files
+      // are missing if this host has become the certificate authority in place of another host,
+      // because it received only the certificates of its own nodes.
       for (Node node : issuer.config.nodes()) {
         if (names.isEmpty() && !owners.contains(node.name())) {
           issuer.issue(node, List.of());

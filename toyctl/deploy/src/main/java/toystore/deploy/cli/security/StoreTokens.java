@@ -29,9 +29,10 @@ import toystore.toyctl.cluster.process.NodePorts;
 /**
  * Lists and changes the access tokens of a store.
  *
- * <p>A store first keeps its tokens in files on each host. Later, the Raft log of the order
- * replicas takes them over. This class uses that Raft log if it can. It uses this host's files
- * while no order replica runs, or before the takeover.
+ * <p>A store first keeps its tokens in a file on each host. Later, in the <em>takeover</em>, the
+ * store copies the tokens from all these files into the Raft log of the order replicas. This class
+ * uses that Raft log if it can. It uses this host's token file while no order replica runs, or
+ * before the takeover.
  */
 final class StoreTokens {
   /** The interval at which front ends check the token files for changes. */
@@ -213,9 +214,9 @@ final class StoreTokens {
   }
 
   /**
-   * Returns the hosts whose front ends may use other token files than this command does. If this
-   * computer runs front ends under several addresses, these addresses are included too, because
-   * each may have its own files.
+   * Returns the hosts of the front ends that may not read the token file that this command changes.
+   * These are normally the remote hosts. If this computer runs front ends under several addresses,
+   * the result also includes all these addresses, because each address may have its own token file.
    */
   private List<String> otherHosts() throws InterruptedException {
     List<Node> all = config.nodes(Role.FRONTEND).reversed();

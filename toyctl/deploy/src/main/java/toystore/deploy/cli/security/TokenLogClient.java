@@ -28,7 +28,9 @@ import toystore.toyctl.cluster.nodes.NodeClient;
 
 /**
  * Reads and changes the access tokens in the Raft log of the order replicas. A store first keeps
- * its tokens in files on each host, and this Raft log later <em>takes them over</em>.
+ * its tokens in a file on each host. Later, this Raft log <em>takes them over</em>: the store
+ * copies the tokens from all these files into the Raft log, and uses only the Raft log from then
+ * on.
  */
 public final class TokenLogClient {
   private static final Duration ATTEMPT = Duration.ofSeconds(6);

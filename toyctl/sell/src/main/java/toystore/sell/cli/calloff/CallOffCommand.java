@@ -72,8 +72,9 @@ public final class CallOffCommand extends ToyctlCommand {
       return ExitCode.OK;
     }
 
-    // Held units may still become orders, so the call-off waits for them. The catalog may wait for
-    // the time in catalog.doubt-after before it asks for the outcome of a hold.
+    // The call-off waits for held units, because they may still become orders. The catalog asks for
+    // the outcome of an open hold only after the time catalog.doubt-after, so allow that time in
+    // addition to the normal timeout.
     Duration patience = config.catalog().doubtAfter().plus(timeout);
     context.interruption().interruptThisThread();
     CallOff last =
@@ -199,8 +200,9 @@ public final class CallOffCommand extends ToyctlCommand {
         CallOff answer = sales.callOff(name, request);
         request = request.after(answer);
         CalledOff now = CalledOff.since(preview, answer, wasDone);
-        // Only a new maximum of refunded orders is progress. The sums can drop, because a new order
-        // leader starts counting again from zero.
+        // Count an answer as progress only if it reports more refunded orders than all earlier
+        // answers. The reported number can drop, because a new leader of the order replicas starts
+        // counting again from zero.
         if (!answer.done() && now.orders() > (reached == null ? 0 : reached.orders())) {
           reached = now;
           stalled = Deadline.in(patience);

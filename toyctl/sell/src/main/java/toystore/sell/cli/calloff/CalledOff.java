@@ -13,8 +13,9 @@ import toystore.toyctl.cli.context.Plural;
 import toystore.toyctl.cluster.TextTable;
 
 /**
- * The output of {@code toyctl pool call-off}: the refunds and releases since the command began. In
- * a dry run, it has those that the command would make.
+ * The output of {@code toyctl pool call-off}: the refunds that were made and the reservations that
+ * were released since the command began. A dry run reports the refunds and releases that the
+ * command would make.
  *
  * @param released the number of released reservations
  * @param waiting the number of checkouts that waited in the pool's queue
@@ -22,8 +23,8 @@ import toystore.toyctl.cluster.TextTable;
  *     through the shop. It includes the refunds of earlier runs of the command
  * @param owed the part of {@code byHand} that the store has recorded as owed to buyers until staff
  *     record a payout
- * @param free the refunded amount that no buyer had paid, and that is therefore not paid back. It
- *     includes the refunds of earlier runs of the command
+ * @param free the part of the refunds that nobody pays back, because the buyers got those tickets
+ *     for free. It includes the refunds of earlier runs of the command
  */
 record CalledOff(
     String pool,

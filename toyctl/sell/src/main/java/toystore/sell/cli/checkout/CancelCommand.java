@@ -117,8 +117,9 @@ public final class CancelCommand extends ToyctlCommand {
       throws InterruptedException {
     boolean namesMoney = money != null || paidBy != null || noPayBack;
     if (units == null && !ifUnused && !evenIfUsed && once == null && !namesMoney) {
-      // Send the short form of the request. An earlier attempt with the same idempotency key may
-      // have used that form, and the store refuses a repeated key with a different body.
+      // The user has given none of the options for tickets or money, so send a request body without
+      // those fields. An earlier attempt with the same idempotency key may have sent this short
+      // body, and the store refuses a repeated key with a different body.
       return sales.cancel(number, meant, quantity, restock, reason, key.value());
     }
     RefundRequest request =

@@ -62,8 +62,9 @@ public final class ProductChangeCommands {
   /** The base class of the commands that make one change to a product or pool. */
   public abstract static class ChangeCommand extends ToyctlCommand {
     /**
-     * The kind of thing that the argument NAME must refer to. The API has the same actions for
-     * products and pools, so the action alone does not determine it.
+     * What the argument NAME must refer to: a product, an existing pool, or a new pool. Each
+     * command states this explicitly, because the API uses the same actions, such as "restock", for
+     * products and for pools.
      */
     public enum Subject {
       PRODUCT,
@@ -307,8 +308,9 @@ public final class ProductChangeCommands {
     }
 
     /**
-     * Returns a warning for each pool that has so few free units that the restock makes no
-     * additional unit of the product available.
+     * Returns a warning for each pool that keeps the restocked units from being sold. If one of the
+     * product's pools has too few free units, buyers can get no more of the product than before the
+     * restock.
      */
     @Override
     protected List<String> warnings(ChangedProduct product) throws InterruptedException {
@@ -372,8 +374,10 @@ public final class ProductChangeCommands {
     private boolean first = true;
 
     /**
-     * The number of the last change to print. For CSV, it is the last selected change that the
-     * first pass saw, because later changes may have fields that the header lacks.
+     * The number of the last change to print. CSV output reads the change history twice: first to
+     * collect the columns of the header, and then to print the rows. The second pass stops at the
+     * last change that the first pass selected, because newer changes may have fields that the
+     * header lacks.
      */
     private long end = Long.MAX_VALUE;
 

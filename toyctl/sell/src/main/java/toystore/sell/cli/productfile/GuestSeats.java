@@ -11,9 +11,10 @@ import toystore.toyctl.cli.context.Plural;
  * Warns if, after a change of pools, the public can buy seats that are meant for guests.
  *
  * <p>An evening holds seats back for guests through its <em>public share</em>: a smaller pool that
- * limits the seats that the public can buy. The catalog does not refuse changes that break this
- * arrangement, because they occur as intermediate steps. A seller resizes an evening and its public
- * share one after the other, and must add a share before the products can use it.
+ * limits the seats that the public can buy. The catalog accepts changes that leave the guests'
+ * seats unprotected, because a seller has to pass through such states. For example, a seller
+ * resizes an evening and its public share in two separate steps. A seller also has to add a share
+ * first, and can only then make the products use it.
  */
 final class GuestSeats {
   private GuestSeats() {}
@@ -34,8 +35,9 @@ final class GuestSeats {
         }
         long guests = risks.guestTickets(evening);
         long heldBack = Math.max(0, evening.stocked() - share.stocked());
-        // If there are guest tickets for every seat of the evening, they do not stand for a fixed
-        // number of seats to hold back, so there is no warning.
+        // Warn if the evening holds back fewer seats than it has guest tickets. The exception is an
+        // evening with at least as many guest tickets as seats. Guests may then take any seat, and
+        // the number of guest tickets does not say how many seats to hold back.
         boolean isShort = heldBack < guests && guests < evening.stocked();
         if (isShort && (names.contains(share.name()) || names.contains(evening.name()))) {
           warnings.add(

@@ -41,8 +41,8 @@ final class ImportEffects {
     /** A product would get new units whenever it is sold out. */
     REFILLS,
     /**
-     * The file's quantity would become the unsold stock of an event, in addition to the units that
-     * are already sold.
+     * An event would offer the file's whole quantity in addition to the units that it has already
+     * sold. This oversells if the seller meant the quantity as the total.
      */
     SELLS_AGAIN,
     /**
@@ -112,8 +112,9 @@ final class ImportEffects {
         && mode.quantities() == Quantities.UNSOLD
         && will.isFinite(mode.storeRefills())
         && will.sold() > 0) {
-      // The total stays the same, because the file's quantity equals the unsold seats. The seller
-      // may have meant it as the hall's new size, so report that the total is kept.
+      // With --set-quantities, the file's quantity means the unsold seats. Here it equals the
+      // current number of unsold seats, so nothing changes. The seller may have meant it as the new
+      // size of the hall, so say explicitly that the total stays the same.
       say(row, "keeps " + inAll(will) + ", " + will.sold() + " of them sold");
     }
     if (isEvent) {
@@ -124,8 +125,9 @@ final class ImportEffects {
     if (mode.quantities() == Quantities.KEPT && !was.retired()) {
       compareKeptStock(row, line, will, isEvent);
     }
-    // Compare the products' rules as if refills were enabled. The rule "auto" is stored even while
-    // the store's settings disable all refills.
+    // Check whether the import turns on the product's refills. Pass true for storeRefills even if
+    // the store's settings disable all refills, because the product's restock rule "auto" is stored
+    // anyway and takes effect once refills are enabled.
     if (was.isFinite(true) && !will.isFinite(true)) {
       say(row, "refills itself whenever it is sold out");
       addObjection(
@@ -143,9 +145,12 @@ final class ImportEffects {
   }
 
   /**
-   * Returns whether the store would refill a product at once, although its row has the quantity 0
-   * and does not ask for refills. This is never true for another shop's export, in which a row
-   * without a restock rule means that the sale continues when the stock is 0.
+   * Returns whether the store would refill a product at once, although the product's row has the
+   * quantity 0 and does not ask for refills.
+   *
+   * <p>Always returns false for a file that was exported from Shopify or WooCommerce. In such a
+   * file, a row without a restock rule means that the product may be sold even when its stock is 0,
+   * so a refill is intended.
    */
   private boolean refillsUnasked(Item row, StoredProduct was, StoredProduct will) {
     return row.quantity() == 0
@@ -159,9 +164,10 @@ final class ImportEffects {
   /**
    * Records an objection if the file's quantity is lower than the stock that the store would keep.
    *
-   * <p>The author of an event's file counts all seats, including the sold ones. So the quantity is
-   * compared with the total, and can be too low even if it exceeds the free seats. An unedited
-   * export of this store contains exactly the free units, and causes no objection.
+   * <p>In a file for an event, the quantity usually means all seats, including the sold ones. So
+   * this method compares it with the event's total, and may object even if the quantity exceeds the
+   * number of free seats. A file from {@code toyctl product export} is different: its quantities
+   * are the free units. They cause no objection as long as they still match the store's free units.
    */
   private void compareKeptStock(Item row, int line, StoredProduct will, boolean isEvent) {
     ShopRow shopRow = file.shopRows().get(line);
@@ -269,15 +275,16 @@ final class ImportEffects {
   }
 
   /**
-   * Checks the sale setup that the import would produce against the catalog's rules, for the whole
-   * store. This keeps the catalog from refusing a request when the import is half done. A risk that
-   * the seller may accept becomes an objection.
+   * Checks the sale setups of the whole store, as they would be after the import, against the
+   * catalog's rules. Without this check, the catalog could refuse a request when the import is half
+   * done. Records an objection for each risk that the seller is allowed to accept.
    *
    * @throws toystore.settings.ConfigException for a setup that the catalog never accepts
    */
   void checkSetup(String fileName, List<String> changed) {
-    // Leave out the retired pools that the import reopens, so that they are checked like new pools.
-    // With --reopen, the seller has already accepted that their old tickets become valid again.
+    // Build the state before the import without the retired pools that the import reopens, so that
+    // these pools are checked like new pools. Otherwise the check would object that their old
+    // tickets become valid again, which the seller has already accepted with --reopen.
     List<StoredProduct> earlier =
         before.values().stream()
             .filter(row ->

@@ -41,8 +41,9 @@ import toystore.toyctl.cluster.ToyctlException;
  */
 final class ImportPlan {
   /**
-   * The maximum number of changes in one request. Changes that must be sent together (see {@link
-   * TiedRows}) may exceed it. The size limit of a request body can allow fewer changes.
+   * The maximum number of changes in one request. A request may have more if its changes must be
+   * sent together (see {@link TiedRows}). It has fewer if its body would otherwise exceed the
+   * store's size limit.
    */
   private static final int MAX_CHANGES_PER_REQUEST = 200;
 
@@ -68,8 +69,8 @@ final class ImportPlan {
   /** How the import treats the file's quantities for products that are already on sale. */
   enum Quantities {
     /**
-     * The store keeps its stock, and the import refuses a file that has fewer units than the store.
-     * This is the default.
+     * The store keeps its stock. The import refuses the file if it gives a product fewer units than
+     * the store has. This is the default.
      */
     KEPT(""),
     /** The store keeps its stock, and the user has explicitly asked to ignore the quantities. */
@@ -127,8 +128,9 @@ final class ImportPlan {
   private final Map<String, List<ProductChange>> changes = new LinkedHashMap<>();
 
   /**
-   * The pools whose queue is switched on only at the end of the import. Their products must first
-   * leave other queues, because no product may use two queues.
+   * The names of the pools whose new queue is switched on only at the end of the import. No product
+   * may use two pools that both have a queue. So the import must first switch off the other queue,
+   * or move the products out of the other pool.
    */
   private final Set<String> deferredQueues = new HashSet<>();
 
@@ -234,7 +236,8 @@ final class ImportPlan {
   /**
    * Returns the sort key that determines when a row's changes are sent. Pools without a queue come
    * first and pools with a queue second, so that one queue is switched off before another is
-   * switched on. Pools that become shares come third, after their evenings. Products come last.
+   * switched on. Pools that become a share of an evening come third, so that the evening is changed
+   * before them. Products come last.
    */
   private static int phase(Item row, @Nullable Item now) {
     return !row.pool()
@@ -243,11 +246,13 @@ final class ImportPlan {
   }
 
   /**
-   * Returns whether a pool may have a queue at the time when the import changes other pools.
+   * Returns whether a pool may have a queue while the import is changing other pools. {@code now}
+   * is the pool in the store, and {@code row} is its row in the file.
    *
-   * <p>This is true if the pool has a queue after the import. It is also true if the pool loses its
-   * queue and its description changes too. Such a pool may become a share or be one of the {@link
-   * TiedRows}, and its change is then sent after those of the other pools.
+   * <p>Returns true if the pool has a queue after the import. Also returns true if the import
+   * removes the pool's queue and changes its description too. A new description can make the pool a
+   * share or one of the {@link TiedRows}. The import sends the changes of such a pool after those
+   * of the other pools, so the old queue still exists while the other pools change.
    */
   private static boolean mayHaveQueue(@Nullable Item now, @Nullable Item row) {
     return hasQueue(now, row)
@@ -290,11 +295,11 @@ final class ImportPlan {
    * Refuses each row that gives a future opening time to a sale that has already opened. If the
    * sale has no stored opening time, the row only causes a warning.
    *
-   * <p>The conflict arises when somebody opens a sale early, while the event's file still has the
-   * planned opening. Only the seller knows which of the two times should apply.
+   * <p>The conflict arises when somebody opens a sale early, while the file still has the planned
+   * opening time. Only the seller knows which of the two times should apply.
    *
-   * <p>A closed sale does get the new opening time, because a new closing time alone would open it
-   * at once.
+   * <p>A row for a sale that has already closed is not refused. If the seller had to remove the
+   * opening time from that row, the row's new closing time would reopen the sale at once.
    */
   private void checkOpenings(String file, List<Item> rows, Map<String, Integer> lines) {
     BadRows bad = new BadRows(file);
@@ -348,8 +353,9 @@ final class ImportPlan {
         item.pool()
             ? ProductChange.addPool(item.name(), first)
             : ProductChange.add(item.name(), item.price(), first);
-    // Adding a retired pool again needs consent, because its old tickets become valid again. With
-    // --reopen, the seller has said that the same pool is meant, with those tickets.
+    // The catalog adds a retired pool again only if the change has allow_oversell, because the
+    // pool's old tickets become valid again. Set that flag here. By giving --reopen, the seller has
+    // confirmed that the row means the old pool, including its tickets.
     needed.add(
         withRules(item, setup, retired != null && item.pool() ? added.allowingOversell() : added));
     changeStock(item, wanted - first, needed);
@@ -376,8 +382,9 @@ final class ImportPlan {
     if (wanted != now.quantity()) {
       differ(item, Kind.QUANTITY, Unlimited.shown(now.quantity()), Unlimited.shown(wanted));
       if (Unlimited.is(wanted) || Unlimited.is(now.quantity())) {
-        // The count must be the first change, because it requires the version that was read, and
-        // every other change raises that version.
+        // A change to or from unlimited stock needs the action "count", which sets an absolute
+        // quantity. Send it first: the store accepts it only if the product still has the version
+        // that the import has read, and every other change raises that version.
         needed.addFirst(ProductChange.count(item.name(), wanted, known.version()));
       } else {
         changeStock(item, ImportedQuantities.missing(known, wanted), needed);
@@ -426,8 +433,8 @@ final class ImportPlan {
 
   /**
    * Appends changes that add this number of units to the stock, or remove units if the number is
-   * negative. They are relative changes, because an absolute count would bring back the units that
-   * are sold during the import.
+   * negative. The changes are relative. Setting an absolute quantity instead would put units back
+   * on sale that buyers have bought during the import.
    */
   private static void changeStock(Item item, long units, List<ProductChange> needed) {
     for (long left = units; left != 0; ) {
@@ -456,8 +463,9 @@ final class ImportPlan {
   }
 
   /**
-   * Describes the rules of {@code item} for a {@link Difference}. The text has the fields of {@code
-   * setup}, and the restock rule and the limit if the file's {@code row} specifies them.
+   * Formats the restock rule, the limit and the sale setup as text for a {@link Difference}. The
+   * restock rule and the limit are taken from {@code item}, but appear only if the file's {@code
+   * row} specifies them. All fields that {@code setup} sets follow.
    */
   private String rules(Item row, Item item, SetupChange setup) {
     return ((row.restock() == null || item.restock() == null ? "" : ", restock " + item.restock())

@@ -25,7 +25,8 @@ import toystore.sell.cli.productfile.ImportPlan.Quantities;
  * quantities that the import ignores.
  *
  * <p>An <em>event</em> here is a sale with pools or sale times, as opposed to plain goods on a
- * shelf.
+ * shelf. The <em>exporting shop</em> is the Shopify or WooCommerce shop from which a file was
+ * exported.
  */
 final class ImportedQuantities {
   private final Mode mode;
@@ -34,8 +35,8 @@ final class ImportedQuantities {
   private final ProductWarnings warnings;
 
   /**
-   * The modes to suggest to the user, because they would apply the quantities that this import
-   * ignores.
+   * The quantity modes, such as {@code --set-totals}, to suggest to the user. Each of them would
+   * make the import apply quantities of the file that it currently ignores.
    */
   private final Set<Quantities> offered = EnumSet.noneOf(Quantities.class);
 
@@ -97,9 +98,10 @@ final class ImportedQuantities {
   }
 
   /**
-   * Returns the row with its placeholder values replaced by the stored ones. Another shop's export
-   * yields placeholders for a product that the shop sells without limit. This store may have a real
-   * count of that product, so it keeps its stock.
+   * Returns the row with its placeholder values replaced by the stored product's values. If the
+   * exporting shop does not track a product's stock, the row has only a placeholder for the
+   * quantity, and possibly for the restock rule. This store may know the product's real stock, so a
+   * placeholder must not overwrite it.
    */
   Item withoutPlaceholders(Item row, ProductCsv.Content file, @Nullable StoredProduct known) {
     ShopRow shopRow = file.shopRows().get(file.lines().get(row.name()));
@@ -134,13 +136,13 @@ final class ImportedQuantities {
   }
 
   /**
-   * Returns whether the user seems to have edited a quantity that the import ignores, because it
-   * keeps the store's stock. If so, it also adds a warning, unless the user has given {@code
-   * --keep-quantities}.
+   * Returns whether the import ignores a quantity that the user seems to have edited in the file.
+   * The caller uses this method when the import keeps the store's stock. For an edited quantity,
+   * the method also adds a warning, unless the user has given {@code --keep-quantities}.
    *
-   * <p>A quantity counts as unedited if it equals the free units, with or without the reserved
-   * ones, as in an export. For an event, it also counts as unedited if it equals the total
-   * including the sold units.
+   * <p>A quantity counts as unedited if it has a value that an export would write: the free units,
+   * with or without the reserved units. For an event, it also counts as unedited if it equals the
+   * total including the sold units.
    */
   boolean ignores(Item item, StoredProduct known) {
     long onHand = known.product().quantity();

@@ -274,9 +274,10 @@ public final class ProductFileCommands {
     }
 
     /**
-     * Formats the prices of a price change with the decimal separator of the CSV output. This must
-     * be done here, because {@code from} and {@code to} are strings that also describe other kinds
-     * of change.
+     * Returns the difference with its old and new price written with the decimal separator of the
+     * CSV output. Other kinds of difference are returned unchanged. The CSV writer cannot convert
+     * these prices itself, because {@code from} and {@code to} are plain strings, which hold other
+     * text for other kinds of difference.
      */
     private Difference forCsv(Difference d) {
       return d.change() == Kind.PRICE && d.from() != null

@@ -23,9 +23,10 @@ import toystore.toyctl.cluster.ToyctlException;
 /** Reads the product file of {@code up} or {@code product import}. */
 public final class ProductFileReader {
   /**
-   * The largest quantity that an imported row may have. It exceeds the limit for one change,
-   * because restocks can have raised an exported stock above that limit. The import adds such a
-   * stock with several changes in one request.
+   * The largest quantity that an imported row may have. It is higher than the largest quantity that
+   * one change can add. Repeated restocks can raise a product's stock above that limit, and an
+   * export of such a product must still be importable. The import adds such a quantity with several
+   * changes in one request.
    */
   private static final long MAX_IMPORTED = 100 * ProductCsv.MAX_QUANTITY;
 

@@ -46,9 +46,10 @@ record SaleWindow(long opensMs, long closesMs) {
   }
 
   /**
-   * Returns whether replacing {@code earlier} with this period would revive a sale. That is the
-   * case if a closed sale becomes open or upcoming, or if an upcoming (or paused) sale opens at
-   * once.
+   * Returns whether replacing the period {@code earlier} with this period would let people buy who
+   * currently cannot. That is the case if a closed sale becomes open or upcoming, or if an upcoming
+   * sale opens at once. A sale that the seller has paused with a future opening time counts as
+   * upcoming.
    */
   boolean reopens(SaleWindow earlier, long nowMs) {
     SaleState was = earlier.state(nowMs);

@@ -62,14 +62,16 @@ record StoredProduct(
     long shortfall,
     long version) {
   /**
-   * How long an import waits for an answer that it can do without. For example, a front end's
-   * figures are often nearly as good as those of the catalog.
+   * The time limit for requests whose answers are optional for an import. For example, if the
+   * catalog does not answer, the import can often use a front end's stock figures, which are nearly
+   * as accurate.
    */
   private static final Duration SHORT_WAIT = Duration.ofSeconds(4);
 
   /**
    * How long an import waits for the catalog to learn the outcome of recent purchases and
-   * checkouts. The catalog normally learns of a sale 100 ms after the buyer.
+   * checkouts. The catalog normally learns of a sale 100 ms after the buyer has received the
+   * answer.
    */
   private static final Duration SETTLE_WAIT = Duration.ofSeconds(2);
 
@@ -77,8 +79,9 @@ record StoredProduct(
   static final long CLOSED_BY_RESTORE = 0;
 
   /**
-   * Returns whether this is a pool, or a product that uses a pool or has a sale time. The quantity
-   * of any other product may simply be a count of the goods on a shelf.
+   * Returns whether this is a pool, or a product that uses a pool or has a sale time. Any other
+   * product is treated as plain goods, whose quantity in a file may simply be the number of units
+   * on the shelf.
    */
   boolean belongsToEvent() {
     return product.pool() || !setup().with(Description.NONE).equals(ItemSetup.PLAIN);
@@ -173,17 +176,20 @@ record StoredProduct(
   }
 
   /**
-   * Maps any unlimited stock to the value that the word "unlimited" has in a product file. The two
-   * then compare as equal, however many units have been sold.
+   * Returns {@code Unlimited.UNITS} for an unlimited stock, and any other stock unchanged. An
+   * unlimited stock is stored as a very large number, which each sale lowers. After this rounding,
+   * it equals the quantity "unlimited" of a product file, however many units have been sold.
    */
   private static long asInFile(long onHand) {
     return Unlimited.is(onHand) ? Unlimited.UNITS : onHand;
   }
 
   /**
-   * Returns a checker for the risks in the sale setup of these products and pools. The default door
-   * of a pool depends on the release that added the pool. The API does not report that release, so
-   * every pool is treated as if the current release had added it.
+   * Returns a checker for the risks in the sale setup of these products and pools.
+   *
+   * <p>Which tickets a pool admits by default depends on the release of the store that added the
+   * pool. The API does not report that release, so the checker assumes the default of the current
+   * release for every pool.
    */
   static SetupRisks risks(Collection<StoredProduct> rows) {
     return SetupRisks.among(rows.stream().map(StoredProduct::stock).toList());
@@ -361,9 +367,12 @@ record StoredProduct(
   }
 
   /**
-   * Converts a row from the catalog. The restock rule is taken from the front end's view {@code
-   * shown} if there is one, because an export contains that rule. It can differ from the catalog's
-   * rule: front ends report "never" while the store's settings disable all refills.
+   * Converts a product or pool as the catalog reports it. {@code shown} is the same product as a
+   * front end reports it, or null.
+   *
+   * <p>The two can have different restock rules, because front ends report "never" while the
+   * store's settings disable all refills. This method prefers the front end's rule, because that is
+   * the rule which {@code toyctl product export} writes into a file.
    */
   private static StoredProduct of(Stock s, @Nullable StoredProduct shown) {
     SaleSetup setup = s.saleSetup();

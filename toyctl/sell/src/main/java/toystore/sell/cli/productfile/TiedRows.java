@@ -17,9 +17,10 @@ import toystore.protocol.api.PoolUse;
  * request. The catalog checks the sale setup after each request, and could refuse a state in which
  * only some of these rows have changed.
  *
- * <p>If the import changes the door of a stored pool, or the evening of which it is a share, that
- * pool is tied to the stored products that use it. It is also tied to the pools that are or become
- * its shares.
+ * <p>Two changes of a stored pool create ties: a change of whether tickets are admitted at the pool
+ * (its field {@code door}), and a change of the evening of which the pool is a share (its field
+ * {@code part_of}). Such a pool is tied to the stored products that use it. It is also tied to the
+ * pools that are its shares before or after the import.
  */
 final class TiedRows {
   private final Map<String, StoredProduct> before;

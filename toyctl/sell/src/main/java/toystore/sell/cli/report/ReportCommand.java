@@ -64,8 +64,9 @@ public final class ReportCommand extends ToyctlCommand {
     List<SalesRow> rows = sales("report", null, sales -> read(sales, query));
     boolean byDay = query.by() == SalesQuery.By.DAY;
     if (bookings) {
-      // The report was read above even in this case, because it validates the range of days. It
-      // refuses a range with archived orders, and suggests a range that is available.
+      // The bookings do not need the report's rows. The report was still requested above, because
+      // that request validates the range of days. It refuses a range with archived orders, and
+      // suggests a range that is available.
       return sales("report", null, new BookingExport(query, output)::run);
     }
     if (output.isForPeople()) {

@@ -91,11 +91,13 @@ public final class SetupWords {
   }
 
   /**
-   * Returns the description of a pool. Its field {@code door}, which says whether tickets are
-   * admitted at the pool, is null if the pool has the default.
+   * Returns the description of a pool. The field {@code door} says whether tickets are admitted at
+   * the pool. It is null in the result if the pool's value is just the default.
    *
-   * <p>An export therefore leaves that cell empty. If the seller then fills in {@code part_of} and
-   * imports the file, the pool gets the default of a share, which is to admit nobody.
+   * <p>An export therefore leaves the cell {@code door} empty, and does not turn the default into
+   * an explicit choice. This matters if the seller makes the pool a share by filling in {@code
+   * part_of}, and imports the file. The pool then gets the default of a share, which is to admit
+   * nobody.
    */
   public static Description description(Pool pool) {
     Boolean usual = pool.partOf() == null && !Unlimited.is(pool.quantity());
