@@ -108,8 +108,9 @@ public record Call<Q, A>(
   }
 
   /**
-   * Returns a copy of this call that only the given roles may make. Every node may always make a
-   * GET, so for a GET the roles only decide whether operators may make it.
+   * Returns a copy of this call that only the given roles may make. A GET is an exception: every
+   * node may make it, whatever its role. So for a GET, it matters only whether the roles include
+   * {@code OPERATOR}.
    */
   public Call<Q, A> onlyFor(PeerRole... roles) {
     return new Call<>(transport, path, request, answer, Set.of(roles), options);
@@ -130,10 +131,10 @@ public record Call<Q, A>(
   }
 
   /**
-   * Returns the call that carries several requests for this read in one message. The node replies
-   * to each request as if it had been sent alone with {@link CallRequest#ifCheap}, so it refuses
-   * expensive reads. If the replies do not all fit into one message, the node replies only to the
-   * first requests.
+   * Returns the batch version of this read: a call that carries several requests in one message.
+   * The node answers each request as if it had been sent alone with {@link CallRequest#ifCheap}, so
+   * it refuses expensive reads. If the replies do not all fit into one message, the node sends only
+   * the first replies.
    */
   public Call<List<Q>, List<NodeReply>> batch() {
     if (!has(Option.BATCHED) || !(request instanceof Parameters<Q>(Class<Q> type))) {

@@ -17,8 +17,9 @@ public record CallRequest<Q, A>(Call<Q, A> call, Q value, boolean onlyIfCheap) {
   public static final String IF_CHEAP = "if_cheap";
 
   /**
-   * The status with which a replica refuses a read with {@link #IF_CHEAP} that is too expensive.
-   * The field "requested" of the error contains the cost of the read in bytes.
+   * The HTTP status with which a replica refuses a read that has the parameter {@link #IF_CHEAP}
+   * but is too expensive. The field "requested" of the error contains the cost of the read in
+   * bytes.
    */
   public static final int TOO_COSTLY = 413;
 

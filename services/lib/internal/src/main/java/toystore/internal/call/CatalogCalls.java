@@ -67,8 +67,11 @@ public final class CatalogCalls {
   }
 
   /**
-   * Asks for the products and pools that were edited since a {@link CatalogEdits.Mark}. {@code
-   * process} is the process id of that mark, and {@code after} is its count of edits.
+   * Asks for the products and pools that were edited since the caller's previous request. Both
+   * fields come from the {@link CatalogEdits.Mark} in the previous answer.
+   *
+   * @param process the id of the catalog process that gave that answer
+   * @param after the number of edits that this process had counted then
    */
   public record EditsAfter(@Nullable UUID process, @IfAbsent(-1) long after) {}
 
@@ -157,8 +160,9 @@ public final class CatalogCalls {
       Call.get("/pools", Listing.class, encodedJson(), LEADER_ONLY);
 
   /**
-   * Asks the catalog leader for the stored products and pools whose sale setup is risky, so that
-   * the catalog would refuse it as a new setup. The length of the list is limited.
+   * Asks the catalog leader for the products and pools that have a risky sale setup, such as a
+   * setup that could oversell. The catalog keeps these setups, but would refuse them if they were
+   * entered anew. The length of the list is limited.
    */
   public static final Call<Nothing, Encoded<Data<List<SetupRisk>>>> SETUP_RISKS =
       Call.get("/setup-risks", Nothing.class, encodedJson(), LEADER_ONLY);
@@ -179,8 +183,8 @@ public final class CatalogCalls {
       NEXT_OPENING.at("/next-opening?load=any");
 
   /**
-   * Asks the catalog leader for an order number such that its stock already accounts for all orders
-   * below that number. Only these orders may be archived.
+   * Asks the catalog leader up to which order number it has subtracted all orders from its stock.
+   * Only the orders below that number may be archived.
    */
   public static final Call<Nothing, Long> ACCOUNTED_ORDERS =
       Call.get("/accounted-orders", json(Long.class), LEADER_ONLY).onlyFor(ORDER);
@@ -198,8 +202,9 @@ public final class CatalogCalls {
       Call.get("/edits", EditsAfter.class, json(CatalogEdits.class), LEADER_ONLY);
 
   /**
-   * Asks the catalog leader for its current count of edits. The answer may be slightly stale, so
-   * the leader does not confirm its leadership with a read barrier first.
+   * Asks the catalog leader how many edits of products and pools it has counted. The caller accepts
+   * a slightly stale answer, so the leader skips the read barrier that would confirm its
+   * leadership.
    */
   public static final Call<Nothing, CatalogEdits.Mark> UNCONFIRMED_EDIT_MARK =
       Call.get("/edits?glance", json(CatalogEdits.Mark.class), LEADER_ONLY);
@@ -212,8 +217,8 @@ public final class CatalogCalls {
       Call.post("/fence", Nothing.class, json(Stock.Fence.class), LEADER_ONLY);
 
   /**
-   * Asks a replica for the stock that it recorded when it applied a fence. The replica answers at
-   * once, and does not wait until it has applied the fence.
+   * Asks a replica for the stock that it recorded when it applied a fence. If the replica has not
+   * applied the fence yet, it does not wait, but answers with status 404.
    */
   public static final Call<FenceIndex, Stock.Fenced> FENCED_STOCK =
       Call.get("/fenced-stock", FenceIndex.class, json(Stock.Fenced.class));

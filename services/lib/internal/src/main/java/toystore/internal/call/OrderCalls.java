@@ -80,8 +80,9 @@ public final class OrderCalls {
   public record Records(long from) {}
 
   /**
-   * Asks for a replica's running hashes after the given numbers of orders and of journal records.
-   * If {@code orders} is -1, asks for the replica's newest hashes.
+   * Asks for the running hashes that a replica had when it contained exactly {@code orders} orders
+   * and {@code records} journal records. If {@code orders} is -1, asks for the replica's newest
+   * hashes.
    */
   public record HashPosition(@IfAbsent(-1) long orders, long records) {
     public static final HashPosition NOW = new HashPosition(-1, 0);
@@ -150,22 +151,22 @@ public final class OrderCalls {
       Call.get("/lost-periods", json(LostPeriod[].class));
 
   /**
-   * Asks the order leader which Raft entry and which leader placed an order. If the answer contains
-   * no order, the order does not exist.
+   * Asks the order leader which Raft entry placed an order, and which replica was the leader then.
+   * If the answer contains no order, the order does not exist.
    */
   public static final Call<OrderNumber, OrderHistory> ORIGIN =
       Call.get("/origins/{number}", OrderNumber.class, json(OrderHistory.class), LEADER_ONLY);
 
   /**
-   * Asks the order leader for the numbers of orders and of journal records, and for their last
-   * running hashes.
+   * Asks the order leader how many orders and journal records there are, and for the running hashes
+   * of the last order and the last record.
    */
   public static final Call<Nothing, OrderHead> HEAD =
       Call.get("/head", json(OrderHead.class), LEADER_ONLY);
 
   /**
-   * Like {@link #HEAD}, but the answer may be slightly stale, so the leader does not confirm its
-   * leadership with a read barrier first.
+   * Like {@link #HEAD}, for a caller that accepts a slightly stale answer. The leader skips the
+   * read barrier that would confirm its leadership.
    */
   public static final Call<Nothing, OrderHead> UNCONFIRMED_HEAD = HEAD.at("/head?glance");
 
@@ -247,9 +248,9 @@ public final class OrderCalls {
    * Asks for the list of the access tokens.
    *
    * <p>A store first keeps its tokens in a file on each host, and later moves them into the order
-   * log. Until then, each replica refuses this call and {@link #CHANGE_TOKENS} with {@link
-   * RefusedCallException#NOT_UPGRADED}, even if the group has no leader. Afterwards only the leader
-   * answers the two calls.
+   * log. While the tokens are still in the files, each replica refuses this call and {@link
+   * #CHANGE_TOKENS} with {@link RefusedCallException#NOT_UPGRADED}, even if the group has no
+   * leader. Once the tokens are in the order log, only the leader answers the two calls.
    */
   public static final Call<Nothing, TokenMessages.Listing> TOKENS =
       Call.get("/tokens", json(TokenMessages.Listing.class));

@@ -30,9 +30,9 @@ public final class RefusedCallException extends IOException {
   private static final String UNREADABLE = "unreadable";
 
   /**
-   * Matches the error text for a message that a node cannot decode. Nodes of release 2.0.0 send and
-   * recognise only this text. So nodes use both the text and the error's field "kind" until the
-   * release after 2.1.0.
+   * A pattern for the error text with which a node refuses a message that it cannot decode. Newer
+   * nodes also mark this error with the field "kind", but nodes of release 2.0.0 send and recognise
+   * only the text. So nodes use both the text and the field until the release after 2.1.0.
    */
   private static final String UNREADABLE_SENTENCE = "not a valid .* message";
 
@@ -54,8 +54,9 @@ public final class RefusedCallException extends IOException {
             && status == 400
             && (error.path(KIND).asString().equals(UNREADABLE)
                 || message.matches(UNREADABLE_SENTENCE));
-    // A handler that answers a message with status 404 always sets "requested". Without that field,
-    // the node has no handler for the call.
+    // Status 404 has two meanings for a message. If the call's handler has not found the requested
+    // item, it always sets the error's field "requested". If that field is missing, the node has no
+    // handler for the call.
     lacksCall = ofMessage && status == 404 && requested == null;
   }
 
@@ -70,8 +71,8 @@ public final class RefusedCallException extends IOException {
   }
 
   /**
-   * Returns the refusal that an error contains, or null if the error has no field "reason" with a
-   * value that this release knows.
+   * Decodes the machine-readable {@link Refusal} from the JSON of an error. Returns null if the
+   * error has no field "reason", or if this release does not know the reason.
    */
   private static @Nullable Refusal refusalIn(JsonNode error) {
     try {

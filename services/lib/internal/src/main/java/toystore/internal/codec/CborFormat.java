@@ -17,14 +17,14 @@ final class CborFormat {
   static final int BREAK = 0xff;
 
   /**
-   * The value of the low five bits of an item's first byte which says that the item's number or
-   * length is in the next byte.
+   * A value for the low five bits of an item's first byte. It means that the item's number or
+   * length follows in the next byte.
    */
   static final int ONE_BYTE = 24;
 
   /**
-   * The value of the low five bits of an item's first byte which says that the item has an
-   * indefinite length.
+   * A value for the low five bits of an item's first byte. It means that the item has an indefinite
+   * length.
    */
   static final int INDEFINITE = 31;
 

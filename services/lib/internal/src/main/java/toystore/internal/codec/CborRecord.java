@@ -17,9 +17,10 @@ import toystore.protocol.api.Added;
  */
 public interface CborRecord extends CborValue {
   /**
-   * Marks an answer that is still correct without its added fields. A decoder skips the fields that
-   * it does not know, in this record and in all records nested in it. No request and no entry of
-   * the Raft log may contain a lenient record.
+   * Marks an answer that an older node can still use correctly if it ignores the fields that a
+   * newer release has added. A decoder skips the fields that it does not know, in this record and
+   * in all records nested in it. No request and no entry of the Raft log may contain a lenient
+   * record.
    */
   interface Lenient extends CborRecord {}
 

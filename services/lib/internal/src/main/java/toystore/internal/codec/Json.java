@@ -56,7 +56,8 @@ public final class Json {
           // fromJson checks for trailing content itself, so that it can give a specific error
           // message.
           .without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-          // An exception contains the path of the failing field only if Jackson wraps it.
+          // Let Jackson wrap the exceptions that occur while it decodes a value. Only a wrapped
+          // exception contains the path of the failing field.
           .with(DeserializationFeature.WRAP_EXCEPTIONS);
 
   private static final ObjectReader TREES =
@@ -165,8 +166,11 @@ public final class Json {
 
   /**
    * Returns whether the exception reports a missing field. Jackson notices a missing field when the
-   * parser is at the end of the enclosing object. If the object that has just ended is the value of
-   * the reported field itself, the field is present and has another fault.
+   * parser reaches the closing brace of the object that should contain the field.
+   *
+   * <p>The parser can also be at a closing brace because the reported field is present, and its
+   * value is an invalid object. In that case, the parser's current name is the name of the field,
+   * and this method returns false.
    */
   private static boolean isMissing(MismatchedInputException e) {
     String field = e.getPath().isEmpty() ? null : e.getPath().getLast().getPropertyName();

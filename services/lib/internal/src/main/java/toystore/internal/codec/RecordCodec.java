@@ -27,8 +27,9 @@ import toystore.protocol.api.Coded;
  */
 public final class RecordCodec {
   /**
-   * The first byte of the result of {@link #addedBytes}. It is an unambiguous separator, because no
-   * UTF-8 text contains this byte, and no CBOR value begins with it.
+   * The first byte of the result of {@link #addedBytes}. In the input of a hash, it separates a
+   * record's added fields from its older fields. It is unambiguous, because no UTF-8 text contains
+   * this byte, and no CBOR value begins with it.
    */
   private static final byte BEFORE_ADDED = (byte) 0xff;
 
@@ -57,8 +58,9 @@ public final class RecordCodec {
   private final ValueCodec[] codecs;
 
   /**
-   * The index of the field before which the {@link RemovedFlag} is encoded, or -1 if the record has
-   * no such annotation.
+   * The position of an obsolete boolean that the encoding still contains, although the record does
+   * not declare it (see {@link RemovedFlag}). The value is the index of the field that follows the
+   * boolean, or -1 if the record has no such boolean.
    */
   private final int removedFlag;
 
@@ -162,8 +164,8 @@ public final class RecordCodec {
     int count = 0;
     for (; in.hasElement(size, count); count++) {
       if (count == removedFlag && (size < 0 || count + 1 < size) && in.skipTrue()) {
-        // The removed flag does not count as a field. For an array of indefinite length, size is
-        // already negative and stays so.
+        // The obsolete boolean was just skipped. It is not a field, so subtract it from the array's
+        // size. A negative size means an indefinite length, and stays negative.
         size--;
       }
       if (count < values.length) {

@@ -6,9 +6,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a message that has an additional boolean field in release 2.0.0, whose value is always
- * true. The record does not declare that field. Nodes still send the value, and accept the message
- * with or without it. So the next release can stop sending it.
+ * Marks a message from whose record a boolean field was removed. Release 2.0.0 still has that
+ * field, and its value is always true. For compatibility, nodes still send the value, and accept
+ * the message with or without it. So the next release can stop sending it.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)

@@ -26,8 +26,8 @@ public final class ApiException extends RuntimeException {
   }
 
   private ApiException(ApiProblem problem, @Nullable Throwable cause) {
-    // An error response without a cause is frequent and needs no stack trace, which would take time
-    // to create.
+    // Create a stack trace only if the error has a cause. Errors without a cause are ordinary,
+    // frequent responses, and a stack trace takes time to create.
     super(problem.message(), cause, false, cause != null);
     this.problem = problem;
   }

@@ -35,9 +35,9 @@ public final class ReportParameters {
           "ROC", "Asia/Taipei");
 
   /**
-   * Matches a zone name that ends with a city of at least five characters. Only in such a name is a
-   * typing error corrected. In an offset, an abbreviation or a short city, one wrong character can
-   * give a different zone.
+   * Matches a zone name that ends with a city of at least five characters. The error for an unknown
+   * zone suggests the correction of a typing error only for such a name. In an offset, an
+   * abbreviation or a short city, changing one character can give a different zone.
    */
   private static final Pattern LONG_CITY = Pattern.compile("\\D+/[^/\\d]{5,}");
 

@@ -1,7 +1,7 @@
 package toystore.internal.http;
 
 /**
- * An item of the API's list of risky sale setups: a stored product or pool whose setup the catalog
- * would refuse as a new one.
+ * A product or pool that has a risky sale setup, such as a setup that could oversell, as the API
+ * lists it. The catalog keeps this setup, but would refuse it if it were entered anew.
  */
 public record SetupRisk(String name, String message) {}

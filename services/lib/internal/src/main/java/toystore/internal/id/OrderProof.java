@@ -20,14 +20,15 @@ import toystore.internal.http.ApiPaths;
  */
 public record OrderProof(long order, String text) implements CborRecord {
   /**
-   * The text that a front end sends to a replica instead of a proof, for a read whose client has
-   * sent no proof.
+   * The placeholder that a front end sends to a replica as the proof, if a client reads an order
+   * without giving a proof.
    */
   public static final String NONE = "none";
 
   /**
-   * The HTTP status for a write that has no proof, although its order number may earlier have
-   * belonged to an order that was lost.
+   * The HTTP status with which the store refuses a write to an order because the request lacks a
+   * proof. The proof is required if the order's number may earlier have belonged to another order,
+   * which was lost.
    */
   public static final int MISSING = 428;
 

@@ -12,9 +12,10 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class TimeOrderedIds {
   /**
-   * How far the time in an id may be ahead of the time that the caller passes to {@link #next}. If
-   * the caller's time goes back by more than this, a clock that was far ahead has been corrected.
-   * New ids then contain the corrected time.
+   * How far the time in a new id may be ahead of the time that the caller passes to {@link #next}.
+   * If the caller's clock jumps back by less than this, the ids keep increasing from the last id. A
+   * larger jump is taken as the correction of a clock that was far ahead, so new ids then contain
+   * the corrected time.
    */
   static final Duration MAX_AHEAD = Duration.ofMinutes(1);
 

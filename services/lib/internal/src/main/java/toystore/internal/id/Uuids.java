@@ -7,7 +7,7 @@ import java.util.UUID;
 import toystore.internal.codec.Sha256;
 import toystore.internal.http.ApiException;
 
-/** Creates UUIDs (RFC 9562) as ids of orders and of holds (reservations of stock). */
+/** Creates UUIDs (RFC 9562) as ids of orders and of holds. */
 public final class Uuids {
   /** The maximum length of an {@code Idempotency-Key}, in characters. */
   public static final int MAX_KEY_LENGTH = 255;

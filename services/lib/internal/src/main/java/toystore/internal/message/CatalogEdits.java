@@ -8,16 +8,15 @@ import java.util.stream.Stream;
 import toystore.internal.stored.catalog.Stock;
 
 /**
- * The products and pools that were edited since a reader last asked, in the order in which the API
- * lists them. An edit is any change that is not caused by a sale. The continuous backup reads these
- * rows.
+ * The products and pools that were edited since a reader last asked, sorted as the API lists them.
+ * An edit is any change that is not caused by a sale. The continuous backup reads these rows.
  *
  * @param mark the catalog's position after these edits, which the reader sends with its next
  *     request
  * @param index the index of the last entry of the catalog's Raft log that was applied when the rows
  *     were read
- * @param whole whether {@code rows} contains all products and pools, because the catalog does not
- *     recognise the mark that the reader sent
+ * @param whole true if {@code rows} contains all products and pools, and not only the edited ones.
+ *     This happens if the catalog does not recognise the mark that the reader sent
  */
 public record CatalogEdits(Mark mark, long index, boolean whole, List<Stock> rows) {
   /**

@@ -5,11 +5,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one hold (a reservation of stock), as {@code GET /holds/ID} of the catalog leader
- * returns it.
+ * The state of one hold, as {@code GET /holds/ID} of the catalog leader returns it.
  *
- * @param logIndex the index of the catalog's log entry that ended the hold, or null if the hold is
- *     open or unknown
+ * @param logIndex the index of the entry of the catalog's Raft log that ended the hold, or null if
+ *     the hold is open or unknown
  */
 public record HoldStatus(UUID holdId, State state, @Nullable Long logIndex) {
   /** The states of a hold. */

@@ -23,9 +23,10 @@ import toystore.db.log.framing.LengthPrefix;
  * response  HTTP status (2 bytes), length of leader (1 byte), leader (UTF-8), body
  * </pre>
  *
- * <p>A purchase needs three round trips. For a round trip of 150 bytes, each node runs a tenth of
- * the code that HTTP would need. Because the JVM compiles less code, a node also reaches its full
- * speed sooner after a start.
+ * <p>Nodes use this protocol instead of HTTP for speed, because each purchase needs three round
+ * trips between nodes. For a round trip of 150 bytes, each node runs a tenth of the code that HTTP
+ * would need. Because the JVM compiles less code, a node also reaches its full speed sooner after a
+ * start.
  *
  * <p>These frames are 13 % faster than HTTP on the same blocking sockets.
  */

@@ -69,11 +69,11 @@ public record NodeDetails(
       long size, long maxSize, boolean leaseValid, long hits, long misses, long invalidations) {}
 
   /**
-   * The last restock by a catalog node.
+   * The last refill by a catalog node. A refill is an automatic restock of sold-out products.
    *
-   * @param count the number of restocks by this node since its start
-   * @param units the number of units that each restocked product had afterwards
-   * @param products the names of the restocked products, at most ten
+   * @param count the number of refills by this node since its start
+   * @param units the number of units that each refilled product had afterwards
+   * @param products the names of the refilled products, at most ten
    */
   public record Restock(long count, long timeMs, long units, List<String> products) {
     public Restock {
@@ -89,7 +89,7 @@ public record NodeDetails(
    */
   public record Purchases(long count, double totalMs) {}
 
-  /** Returns a copy of a catalog's details with its last restock. */
+  /** Returns a copy of a catalog's details with its last refill. */
   public NodeDetails withRestock(@Nullable Restock last) {
     return new NodeDetails(
         engine,

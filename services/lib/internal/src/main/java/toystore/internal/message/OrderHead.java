@@ -1,7 +1,8 @@
 package toystore.internal.message;
 
 /**
- * The end of the orders and of the journal, after a replica has applied one entry of the order log.
+ * The state of a replica's orders and journal after it has applied the order log up to one entry:
+ * how many rows each of them has, and their last running hashes.
  *
  * @param index the Raft index of that entry
  * @param orders the number of orders

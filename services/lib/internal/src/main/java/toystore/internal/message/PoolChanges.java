@@ -22,14 +22,17 @@ public final class PoolChanges {
   /**
    * Asks the catalog leader for the shared rows that have changed since the previous page.
    *
-   * @param epoch the epoch of the previous page, or null to get all shared rows
-   * @param after the value of {@code last} in the previous page
-   * @param current whether the answer must be linearizable. The catalog then first waits until its
-   *     stock has been compared with the order log, and logs all openings and closes that are due
+   * @param epoch the {@link Page#epoch} of the previous page, or null to get all shared rows
+   * @param after the {@link Page#last} of the previous page
+   * @param current whether the answer must be linearizable. If so, the catalog first waits until it
+   *     has checked its stock against the order log. It also opens and closes all sales whose
+   *     opening or closing time has passed
    * @param asked the names of additional rows that the order leader wants, even if they are not
-   *     shared. The catalog publishes their state to the front ends before it answers
+   *     shared. Before the catalog answers, it makes sure that no front end can still show an older
+   *     state of these rows
    * @param contended whether a waiting checkout cannot get its turn until open holds are decided.
-   *     The catalog then asks the order log to decide its older open holds early
+   *     If so, the catalog asks the order leader for the outcomes of its older open holds sooner
+   *     than usual
    * @param lengths the lengths of all queues that are not empty, or null if this request does not
    *     report them
    */
@@ -48,12 +51,13 @@ public final class PoolChanges {
   /**
    * A page of the shared rows that have changed. Its size is limited by one {@link ByteBudget}.
    *
-   * @param epoch identifies the catalog's numbering of changes. If it differs from the epoch in the
-   *     request, the page starts again with the first of all shared rows
+   * @param epoch the id of the sequence in which the catalog numbers its changes. If it differs
+   *     from the epoch in the request, the requested change number is invalid, and the catalog
+   *     sends all shared rows from the beginning
    * @param last the number of the last change that this page covers
-   * @param complete whether this is the final page, after which the order leader's copy equals one
-   *     state of the catalog
-   * @param asked the rows from {@link Since#asked} that exist and are not shared. Only a complete
+   * @param complete whether this is the final page. After it, the order leader's copy is a
+   *     consistent snapshot of the shared rows
+   * @param asked the rows from {@link Since#asked} that exist and are not shared. Only the final
    *     page contains them
    */
   public record Page(UUID epoch, long last, boolean complete, List<Stock> rows, List<Stock> asked)

@@ -1,11 +1,12 @@
 package toystore.internal.message;
 
 /**
- * A request in which a front end asks another node whether a rehearsal would disturb it. A
+ * A request in which a front end asks another node whether a rehearsal would disturb that node. A
  * rehearsal warms up the JVMs before a sale opens, with simulated purchases in a throwaway store
  * (docs/internals/design/opening.md).
  *
- * @param portBase identifies the sender's rehearsal, as in its {@link RehearsalCue}
+ * @param portBase the number from which the throwaway store derives its ports. It serves as the id
+ *     of the sender's rehearsal, as it does in {@link RehearsalCue}
  */
 public record RehearsalCheck(int portBase) {
   /**

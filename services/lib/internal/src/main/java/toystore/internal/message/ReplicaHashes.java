@@ -3,12 +3,15 @@ package toystore.internal.message;
 import java.util.UUID;
 
 /**
- * The running hashes of one order replica's orders and journal. They are either the newest hashes,
- * or the hashes after the numbers of orders and records that the caller has asked for.
+ * The running hashes of one order replica's orders and journal. The caller asks either for the
+ * newest hashes, or for the hashes that the replica had when it contained a given number of orders
+ * and records.
  *
- * @param head the hashes with their positions. Its Raft index is set only if the replica had
- *     exactly these orders and records at that index, and is otherwise {@link #NO_INDEX}
- * @param differs whether this replica has found that it differs from the majority
+ * @param head the hashes, and the numbers of orders and records that they cover. Its Raft index is
+ *     the replica's applied index if the entries up to that index have produced exactly these
+ *     orders and records. Otherwise it is {@link #NO_INDEX}
+ * @param differs whether this replica has found that its data differ from those of the majority of
+ *     its group
  */
 public record ReplicaHashes(String release, UUID group, OrderHead head, boolean differs) {
   public static final long NO_INDEX = -1;

@@ -10,18 +10,19 @@ import toystore.internal.codec.CborWriter;
 import toystore.protocol.api.SalesQuery;
 
 /**
- * One page of a sales report: the units that were ordered and cancelled between two cursors in the
- * order log, as far as they match a {@link SalesQuery}. A front end adds up the pages.
+ * One page of a sales report. The order replica reads the orders and the journal from one cursor to
+ * the next, and sums the ordered and cancelled units that match a {@link SalesQuery}. A front end
+ * adds up the pages.
  *
- * @param begins whether the page starts from the beginning, and not from the requested cursor. This
- *     happens for the first page, if a restore has made the cursor invalid, and if the orders at
- *     the cursor are archived
- * @param place the cursor at which the next page begins. It contains running hashes, so equal
- *     cursors mean equal orders and records up to that position
- * @param last whether this is the last page. Its cursor then describes a state of the store that is
- *     not older than the request
- * @param firstDay null unless the requested days include archived orders. It is then the first day
- *     without archived orders, and the page has no lines
+ * @param begins true if the page starts at the beginning of the report, and not at the requested
+ *     cursor. This is so for the first page. It also happens if a restore has made the cursor
+ *     invalid, or if the orders at the cursor are archived
+ * @param place the cursor at which the next page begins. A cursor contains running hashes, so two
+ *     cursors are equal only if all orders and records before them are equal
+ * @param last whether this is the last page. If so, the pages cover at least all changes that the
+ *     store had made when the request arrived
+ * @param firstDay normally null. If the requested days include archived orders, the page has no
+ *     lines, and this field is the first day that has no archived orders
  */
 public record RevenuePage(
     boolean begins, List<Line> lines, String place, boolean last, @Nullable String firstDay)
@@ -36,9 +37,10 @@ public record RevenuePage(
   /**
    * The ordered and the cancelled units of one product at one price in one period. This record has
    * its own encoding methods for speed, because a report can have a million lines. Replicas also
-   * store their sums as such lines, so the encoding must never change.
+   * store their precomputed sales totals as such lines, so the encoding must never change.
    *
-   * @param period in a page, days since 1970-01-01; in stored sums, quarters of an hour
+   * @param period the number of the period, counted from 1970-01-01. A period is a day in a page of
+   *     a report, and a quarter of an hour in the stored totals
    */
   public record Line(long period, String name, long unitPriceCents, long sold, long cancelled)
       implements CborValue {

@@ -26,8 +26,8 @@ final class StoredCbor {
       StrictMapper.build(
           CBORMapper.builder(
               CBORFactory.builder()
-                  // In the stored encoding, a negative number of over 64 bits is off by one from
-                  // the standard encoding.
+                  // Keep the encoding that stored data already have for negative numbers of over 64
+                  // bits. It is off by one from the CBOR standard.
                   .disable(CBORWriteFeature.ENCODE_USING_STANDARD_NEGATIVE_BIGINT_ENCODING)
                   .disable(CBORReadFeature.DECODE_USING_STANDARD_NEGATIVE_BIGINT_ENCODING)
                   .addDecorator((_, out) -> new RecordsWithoutLength(out))
@@ -36,8 +36,8 @@ final class StoredCbor {
   private StoredCbor() {}
 
   /**
-   * Writes a record that Jackson serializes as an array with an indefinite length: the array has an
-   * end marker instead of a length prefix.
+   * A generator for the records that Jackson serializes as arrays. It gives each such array an
+   * indefinite length, so the array has an end marker instead of a length prefix.
    */
   private static final class RecordsWithoutLength extends JsonGeneratorDelegate {
     RecordsWithoutLength(JsonGenerator out) {

@@ -18,8 +18,8 @@ import toystore.internal.stored.token.TokenTable;
  */
 public final class TokenMessages {
   /**
-   * How long a front end keeps accepting the tokens that it knows, counted from the time at which
-   * it sent its last answered poll.
+   * How long a front end keeps accepting the tokens in its copy without a new answer from the order
+   * leader. The time counts from when the front end sent the last {@link Poll} that was answered.
    */
   public static final Duration LEASE = Duration.ofSeconds(10);
 

@@ -51,8 +51,8 @@ public final class FeatureLevel {
   public static final int SEASONS = 5;
 
   /**
-   * A refund is paid back in the same way as the order was paid. It can have several parts, such as
-   * one from the shop and one from the staff.
+   * A refund goes back the way in which the order was paid. The shop refunds the money that it took
+   * online, and staff refund the money that they took. So one refund can have several parts.
    */
   public static final int PAYMENTS = 6;
 

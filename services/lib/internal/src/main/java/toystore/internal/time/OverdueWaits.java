@@ -10,8 +10,8 @@ import java.util.concurrent.locks.LockSupport;
 import toystore.db.log.threads.PeriodicTask;
 
 /**
- * Ends waits whose deadline has passed. A single thread checks all waits, and sleeps while there
- * are none.
+ * Times out threads that wait for a future beyond their {@link Deadline}. A single background
+ * thread checks all waits, and sleeps while there are none.
  */
 final class OverdueWaits {
   private static final PeriodicTask CHECKS = PeriodicTask.named("overdue");

@@ -53,7 +53,10 @@ public sealed interface CheckoutAnswer extends CborRecord {
       return checkout.view(nowMs, ahead);
     }
 
-    /** Converts this answer for a purchase that was decided as a checkout with one line. */
+    /**
+     * Converts this answer into the answer to a purchase. This is needed because the leader decides
+     * some purchases as checkouts with one line.
+     */
     public PurchaseRequest.Placed placed() {
       long version = checkout.lines().get(0).productVersion();
       return new PurchaseRequest.Placed(
@@ -78,9 +81,9 @@ public sealed interface CheckoutAnswer extends CborRecord {
     /**
      * Returns this answer without the fields that an older front end could not read.
      *
-     * @param divided whether the request has let the store divide the refund among its payers. A
-     *     front end that sends such a request can read the parts of the refund, so the answer keeps
-     *     them
+     * @param divided true if the request has not said who pays the refund, so that the store has
+     *     split the refund between the shop and the staff. Only a front end that can read this
+     *     split sends such a request, so the answer then keeps the split
      */
     public Refunded forFrontEnd(boolean divided) {
       RefundRow known = divided ? row : row.with(row.cents(), row.payBack(), row.paidBy(), null);
@@ -105,7 +108,10 @@ public sealed interface CheckoutAnswer extends CborRecord {
   @CborTag(2)
   record Undecided(String why) implements CheckoutAnswer, UndecidedAnswer {}
 
-  /** The checkout has expired, and a {@link CheckoutRequest.Retake} may still confirm it. */
+  /**
+   * A confirm has found its checkout expired. The front end may still send a {@link
+   * CheckoutRequest.Retake}, which confirms the checkout if its units can be held again.
+   */
   @CborTag(3)
   record Lapsed() implements CheckoutAnswer {}
 
@@ -143,9 +149,10 @@ public sealed interface CheckoutAnswer extends CborRecord {
   record Failed(ApiProblem problem) implements CheckoutAnswer {}
 
   /**
-   * The leader has not decided the request, because the data that it concerns did not fit into the
-   * byte budget of the batch. At least one request of each batch always fits. This answer is not a
-   * refusal, because an earlier attempt of the same request may have fitted and taken effect.
+   * The leader has not decided the request, because the batch was full. The store limits the total
+   * size of the checkouts and pools that one batch concerns, but at least one request always fits.
+   * This answer is not a refusal, because an earlier attempt of the same request may have fitted
+   * into its batch and taken effect.
    */
   @CborTag(11)
   record NoRoom() implements CheckoutAnswer, UndecidedAnswer {

@@ -51,7 +51,7 @@ public record PurchaseRequest(
   /**
    * The order is committed.
    *
-   * @param productVersion the version of the product after the catalog reserved stock for this
+   * @param productVersion the version of the product after the catalog held the units for this
    *     order
    * @param replayed whether an earlier request with the same order id placed the order
    * @param proof see {@link OrderProof}; null if the leader runs an older release
@@ -72,8 +72,9 @@ public record PurchaseRequest(
   public record OutOfStock(long left, @Added @Nullable Why why) implements Answer {}
 
   /**
-   * The cause for which a purchase was refused, if the leader decided it as a basket with one line.
-   * One of {@code lacking}, {@code reason} and {@code problem} is set.
+   * The cause for which a purchase was refused. It exists only for a purchase that the leader has
+   * handled as a checkout with one line, because its product has pools or sale times. One of {@code
+   * lacking}, {@code reason} and {@code problem} is set.
    *
    * @param lacking the product or the pools that have too few units
    * @param reason the reason, if a sale time or a queue has caused the refusal

@@ -40,8 +40,8 @@ public record BackupManifest(
   }
 
   /**
-   * Returns the numbers of orders and of journal records in the backup, with their last running
-   * hashes.
+   * Returns how many orders and journal records the backup has, and the running hashes of the last
+   * order and the last record.
    */
   public OrderHead head() {
     return new OrderHead(
@@ -58,8 +58,8 @@ public record BackupManifest(
   }
 
   /**
-   * Facts about the backup that a reader needs, and can get here without opening the large data
-   * files.
+   * Says when the backup was taken, and from which store. The manifest has these facts so that a
+   * program can get them without opening the backup's large data files.
    *
    * @param timeMs a wall-clock time that is later than every change in the backup
    * @param lastChange the {@link ProductChangeLine#identity} of the last change of a product, or

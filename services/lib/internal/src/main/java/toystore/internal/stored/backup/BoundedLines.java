@@ -9,8 +9,8 @@ import java.io.InputStream;
  */
 final class BoundedLines extends InputStream {
   /**
-   * The maximum length of a line. The longest valid line is a journal record from a log entry of 8
-   * MiB, and the record is longer as JSON.
+   * The maximum length of a line, in MiB. The longest valid line is a journal record from a Raft
+   * log entry of 8 MiB. The limit is higher than that, because the record takes more space as JSON.
    */
   private static final int MAX_MEBIBYTES = 32;
 

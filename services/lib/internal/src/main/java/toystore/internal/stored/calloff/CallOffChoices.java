@@ -5,7 +5,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The seller's choices of what the buyers of each product get in a call-off.
+ * Says for each product how a call-off compensates its buyers. The seller chooses either to cancel
+ * and refund the tickets, or to refund each ticket its fair share or a fixed amount.
  *
  * @param named the choices for individual products
  * @param others the choice for all other products, or null if the seller has made none
@@ -19,8 +20,8 @@ public record CallOffChoices(List<Named> named, @Nullable Choice others) {
    * The compensation for the tickets of one product. If neither field is set, the tickets are
    * cancelled and refunded.
    *
-   * @param fairShare whether each ticket is refunded its fair share of the evening that is called
-   *     off
+   * @param fairShare whether each ticket is refunded its fair share: the part of its price that
+   *     belongs to the evening that is called off
    * @param eachCents the amount that is refunded for each ticket. The tickets stay valid
    */
   public record Choice(boolean fairShare, @Nullable Long eachCents) {

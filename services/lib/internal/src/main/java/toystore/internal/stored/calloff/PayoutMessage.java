@@ -14,7 +14,8 @@ import toystore.protocol.api.Payout;
  *
  * @param paidBy the label for the method of payment, such as "cash"
  * @param by the name of the client that has sent the request
- * @param byCard the cents that were paid back by card. The rest counts under {@code paidBy}
+ * @param byCard the cents that were paid back by card. The rest of the payout is booked under the
+ *     label {@code paidBy}
  */
 public record PayoutMessage(
     UUID keyId, long order, String paidBy, @Nullable String by, @Added @Nullable Long byCard)

@@ -35,8 +35,9 @@ public record PoolOrder(BoughtOrder bought, @Nullable String paidBy, List<Evenin
   }
 
   /**
-   * Returns the size of this order for a {@link ByteBudget}. Each ticket adds to the size, because
-   * a replica must read the tickets to refund the order, and purchases wait meanwhile.
+   * Returns the size with which this order counts against the {@link ByteBudget} of a batch of
+   * orders. The size grows with the number of tickets, so that the budget also limits the time for
+   * a batch. A replica must read the tickets to refund the order, and purchases wait meanwhile.
    */
   public int bytes() {
     return 5 * ByteBudget.FIXED

@@ -22,7 +22,10 @@ public interface Article {
   /** Returns the most units that one customer may have, or 0 if there is no limit. */
   long unitsPerCustomer();
 
-  /** Returns the sale setup, or null for a product that has none. */
+  /**
+   * Returns the sale setup, or null for a product that has none. The method is named after the
+   * stored field {@code terms}.
+   */
   @Nullable SaleSetup terms();
 
   /** Returns the sale setup, or {@link SaleSetup#NONE} for a product that has none. */

@@ -23,8 +23,8 @@ public final class CatalogSize {
   /**
    * Estimates the length of a product or pool in JSON, without its description.
    *
-   * @param uses the pools that the product uses. It is null for a product without a sale setup, and
-   *     empty for any other row that uses no pools
+   * @param uses the pools that the product uses, or null for a product that has no sale setup. The
+   *     list is empty for a pool, and for a product whose setup has no pools
    */
   public static long of(String name, @Nullable List<PoolUse> uses) {
     long bytes = ROW_BYTES + (long) ofText(name);

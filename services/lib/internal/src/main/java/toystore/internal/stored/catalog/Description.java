@@ -100,8 +100,9 @@ public record Description(
 
   /** Returns the smallest change that turns this description into the description {@code row}. */
   public Description changeTo(Description row) {
-    // The default for the door depends on part_of, but an explicit value does not. So the change
-    // must also set the door if part_of differs and either description has an explicit value.
+    // Without an explicit value for "door", a pool has a door unless it is a share, so the default
+    // changes with partOf. An explicit value does not change with partOf. So the change must also
+    // set the door if partOf differs and either description has an explicit value.
     boolean setsDoor =
         (door == null && row.hasDoorForAll())
             || ((door != null || row.door != null)
@@ -120,9 +121,10 @@ public record Description(
   }
 
   /**
-   * Checks the rules for shares on this description, which has resulted from {@code change}.
-   * Returns the problem as the rest of a sentence that begins with the pool's name, or null if
-   * there is none.
+   * Checks that a pool is not both an evening and a share, and that a new share belongs to an
+   * existing evening. Call it on the pool's description after {@code change} was applied. Returns
+   * the problem as the rest of a sentence that begins with the pool's name, or null if there is
+   * none.
    *
    * @param isEvening tests whether a name belongs to an evening that is not retired
    */

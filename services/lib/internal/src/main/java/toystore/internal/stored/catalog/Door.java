@@ -43,8 +43,8 @@ public enum Door {
   }
 
   /**
-   * Returns the kind that this door has while its pool is called off. The door of a share also has
-   * that kind while the share's evening is called off.
+   * Returns the kind of door that replaces this kind while the pool is called off. For a share, the
+   * result also applies while its evening is called off.
    */
   public Door calledOff() {
     return isEvening() ? SHUT_EVENING : NONE;

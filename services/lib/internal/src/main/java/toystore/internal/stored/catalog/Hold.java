@@ -8,11 +8,11 @@ import toystore.internal.codec.CborTag;
 import toystore.protocol.api.Added;
 
 /**
- * A hold (stock that is reserved for one purchase). The order leader requests a hold from the
- * catalog; a repeated request with the same hold id has no further effect. A hold ends when it is
- * settled (an order refers to the hold) or released (no order will ever refer to the hold).
+ * A hold: units that the catalog sets aside for one purchase. The order leader requests a hold from
+ * the catalog; a repeated request with the same hold id has no further effect. A hold ends when it
+ * is settled (an order refers to the hold) or released (no order will ever refer to the hold).
  *
- * @param orderId the id of the only order that may refer to this hold; null if an older version
+ * @param orderId the id of the only order that may refer to this hold; null if an older release
  *     created the hold
  */
 public record Hold(UUID holdId, String name, int quantity, @Nullable UUID orderId)
@@ -66,7 +66,8 @@ public record Hold(UUID holdId, String name, int quantity, @Nullable UUID orderI
   /**
    * The answers of the catalog to the holds of a {@link Batch}, in the same order.
    *
-   * @param logTimeMs the time of the catalog's log, in milliseconds since 1970
+   * @param logTimeMs the catalog's log time (the latest timestamp in its Raft log), in milliseconds
+   *     since 1970
    */
   public record Answers(long logTimeMs, List<Answer> answers) implements CborRecord {
     public Answers {
@@ -78,9 +79,9 @@ public record Hold(UUID holdId, String name, int quantity, @Nullable UUID orderI
   public sealed interface Answer extends CborRecord {}
 
   /**
-   * The catalog has reserved the stock.
+   * The catalog has set the units aside.
    *
-   * @param version the version of the product after this reservation
+   * @param version the version of the product after this hold
    */
   @CborTag(0)
   public record Granted(long unitPriceCents, long version) implements Answer {}

@@ -21,8 +21,9 @@ import toystore.protocol.api.RestockPolicy;
  * repeated request with the same id has no further effect.
  *
  * @param user who requested the changes
- * @param mayOversell the names of the products and pools whose {@link SetupRisks} the user accepts;
- *     null if the user accepts no risks
+ * @param mayOversell the names of the products and pools for which the user accepts a risky sale
+ *     setup, such as a setup that could oversell (see {@link SetupRisks}); null if the user accepts
+ *     no risks
  */
 public record ProductChanges(
     UUID id, String user, List<Change> changes, @Added @Nullable List<String> mayOversell) {
@@ -63,8 +64,9 @@ public record ProductChanges(
 
   /**
    * Returns whether the request needs an idempotency key, because a repetition with a new id would
-   * change the stock a second time. An {@code add} alone needs no key, because adding the same
-   * product again is refused. It does need a key if the request also retires a product.
+   * change the stock a second time. Adding a product needs no key by itself, because the catalog
+   * refuses to add the same product again. But a request that both retires and adds products needs
+   * a key, because a retired product can be added again.
    */
   public boolean needKey() {
     List<Action> actions = changes.stream().map(Change::action).toList();
@@ -165,8 +167,8 @@ public record ProductChanges(
    *
    * @param number the position in the change history, beginning with 0
    * @param timeMs when the change was made, in milliseconds since 1970
-   * @param version the version of the product or pool after the change, without the versions of the
-   *     pools that a product uses
+   * @param version the own version of the product or pool after the change. The version that
+   *     clients see for a product also includes the versions of its pools
    * @param pool whether the change concerns a pool
    */
   public record Recorded(

@@ -17,19 +17,19 @@ import toystore.protocol.api.SaleState;
  *
  * @param pool whether the row is a pool and not a product. This never changes
  * @param opensAtMs the wall-clock time at which the sale opens, in milliseconds since 1970
- * @param opened whether the catalog has logged that the opening time has passed; true if there is
- *     no opening time
- * @param closed whether the catalog has logged that the closing time has passed
+ * @param opened whether the catalog's Raft log has recorded that the opening time has passed; true
+ *     if there is no opening time
+ * @param closed whether the catalog's Raft log has recorded that the closing time has passed
  * @param pace the most turns that the queue gives in a minute, or 0 for no limit
- * @param openings how often the pool has gone from upcoming to open while it had a queue
- * @param versionOffset the version that clients see for a product is the sum of this offset, the
- *     product's own version, and the versions of its pools. Null if the product has never used a
- *     pool
+ * @param openings how often the pool's sale has opened while the pool had a queue
+ * @param versionOffset a number that is added to a product's version. Clients see the sum of this
+ *     offset, the product's own version, and the versions of its pools. Null if the product has
+ *     never used a pool
  * @param calledOff the state of the call-off that has closed the pool; null if there was none, or
  *     if the pool was opened again afterwards
- * @param yieldsToEvenings whether the pool by default does not admit tickets that also use an
- *     evening. The seller can override this by giving the pool a door. It is false for pools that
- *     were added by release 2.0.0 or earlier
+ * @param yieldsToEvenings if true, a ticket that uses both this pool and an evening is by default
+ *     not admitted at this pool. The seller can override this by explicitly giving the pool a door.
+ *     It is false for pools that were added by release 2.0.0 or earlier
  */
 public record SaleSetup(
     boolean pool,

@@ -29,7 +29,7 @@ public record SetupChange(
   public static final int MAX_PACE = 1_000_000;
 
   /**
-   * How long after its beginning the sale of an evening closes, unless the seller sets another
+   * The default time from the start of an evening until its sale closes. The seller can set another
    * closing time.
    */
   private static final long EVENING_MS = Duration.ofHours(24).toMillis();
@@ -61,15 +61,15 @@ public record SetupChange(
   }
 
   /**
-   * Adds the default closing time, 24 hours after the beginning, if this change sets a new
-   * beginning for an evening but no closing time.
+   * Returns this change with the default closing time added, if it gives an evening a new start
+   * time but no closing time. By default, the sale closes 24 hours after the evening starts.
    *
-   * <p>A stored closing time that the seller has chosen is kept. The exception is an evening that
-   * moves to an earlier time, so that the stored closing time would be more than 24 hours after the
-   * new beginning.
+   * <p>If the seller has chosen a closing time earlier, the evening keeps that time. There is one
+   * exception: the evening moves to an earlier start, and the chosen closing time would be more
+   * than 24 hours after that start. The default then replaces the chosen time.
    *
-   * @param storedStartMs the pool's beginning before the change, or null
-   * @param storedCloseMs the pool's closing time before the change, or null
+   * @param storedStartMs the evening's start time before the change, or null
+   * @param storedCloseMs the evening's closing time before the change, or null
    */
   public SetupChange withDefaultClose(@Nullable Long storedStartMs, @Nullable Long storedCloseMs) {
     Long startMs = described().startsAtMs();

@@ -30,8 +30,9 @@ public enum SetupField {
   DOOR(Kind.FLAG, Owner.POOL, 0, setup -> setup.described().door());
 
   /**
-   * The type of a field. In the order of the constants, the Java types of the values are a list of
-   * {@link PoolUse}, Long, Boolean, Integer and String.
+   * The type of a field. A value is a list of {@link PoolUse} for {@code USES}, a Long for {@code
+   * TIME}, a Boolean for {@code FLAG}, an Integer for {@code NUMBER}, and a String for {@code
+   * TEXT}.
    */
   public enum Kind {
     USES,
@@ -116,8 +117,9 @@ public enum SetupField {
   }
 
   /**
-   * Returns whether pools have this field if {@code pool} is true, and otherwise whether products
-   * have it.
+   * Returns whether a pool, or a product, can have this field.
+   *
+   * @param pool true to ask about pools, false to ask about products
    */
   public boolean fits(boolean pool) {
     return owner != (pool ? Owner.PRODUCT : Owner.POOL);

@@ -205,9 +205,9 @@ public final class SetupRisks {
   }
 
   /**
-   * Returns the risks of changing the pools that a product uses. A pool counts a unit only at the
-   * time of the sale, so it does not account for sales that the product made before the change.
-   * Retired pools are ignored, because they sell nothing.
+   * Returns the risks of changing the pools that a product uses. A sale takes units only from the
+   * pools that the product uses at that time. So if the product joins a pool later, its earlier
+   * sales are not subtracted from that pool. Retired pools are ignored, because they sell nothing.
    */
   private List<Risk> ofNewUses(SetupRisks before, Stock old, Stock product) {
     List<PoolUse> from = uses(old).stream().filter(use -> before.isOnSale(use.name())).toList();
@@ -248,8 +248,9 @@ public final class SetupRisks {
               pool.name(),
               "cannot change between unlimited and a number; add another pool, and let the products use it"));
     }
-    // The products that use the pool today are checked separately. The remaining units were taken
-    // by former products. Their other pools are unknown, so the checks below assume the worst.
+    // Count the units that were taken by products which used this pool earlier, but have left it or
+    // are retired. The caller checks the pool's current products. It is unknown which other pools
+    // the former products used, so the checks below assume the worst.
     long former = concernsUsers(old, pool) ? takenByFormerProducts(old) : 0;
     String evening = partOf(pool);
     if (former > 0 && evening != null && !evening.equals(partOf(old))) {
@@ -303,10 +304,10 @@ public final class SetupRisks {
    * buy, so that the remaining seats are held back for guests.
    *
    * <p>No field marks a share as public, so this method infers it. A share is public if it has the
-   * name or the title that the box office gives to public shares. It is also public if the
-   * evening's seats outside the share equal the number of guest tickets. This second rule does not
-   * apply if the shares add up to the whole evening: they are then sections, such as stalls and
-   * balcony, and hold nothing back.
+   * name or the title that the box office gives to public shares. It is also public if the evening
+   * has exactly as many seats outside the share as it has guest tickets. This second rule does not
+   * apply if the evening's shares add up to all its seats. Such shares are sections, such as stalls
+   * and balcony, and hold nothing back.
    */
   public List<Stock> publicShares(Stock evening) {
     return publicShares.computeIfAbsent(

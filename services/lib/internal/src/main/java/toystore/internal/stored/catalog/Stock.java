@@ -45,9 +45,9 @@ public record Stock(
   }
 
   /**
-   * Returns whether both rows are equal except for the fields that sales change: the version, and
-   * the units on hand, held, reserved and sold. A backup derives those fields from the orders and
-   * the journal.
+   * Returns whether this row equals {@code other}, apart from the fields that sales change: the
+   * version, and the units on hand, held, reserved and sold. A backup derives those fields from the
+   * orders and the journal.
    */
   public boolean differsOnlyBySales(Stock other) {
     return name.equals(other.name)

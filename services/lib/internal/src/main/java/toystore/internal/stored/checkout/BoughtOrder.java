@@ -15,10 +15,10 @@ import toystore.protocol.api.PoolUse;
  *
  * @param customer the customer, or null if the order has none
  * @param uses the pools from which the order has taken units
- * @param paidBy the order's payment label ({@link PaidBy}). It is set only for an exchange, or
- *     together with {@code paid}
- * @param paid who received the order's total when the order was placed; null if the refund is not
- *     divided by who received the money
+ * @param paidBy the order's payment label, such as "cash" ({@link PaidBy}). The leader fills it in
+ *     only for an exchange, or if it also fills in {@code paid}
+ * @param paid the order's original total, split into what the shop took, what staff took, and what
+ *     was free. If it is null, the store does not split the refund in this way
  * @param unitCents the smallest unit of the currency that is configured on the leader, in cents;
  *     null if that unit is one cent
  */
@@ -55,8 +55,8 @@ public record BoughtOrder(
   }
 
   /**
-   * Returns the units of the product and of each pool that this many tickets of the order have
-   * taken.
+   * Returns the stock that a given number of this order's tickets have taken: one line for the
+   * product, and one line for each pool.
    */
   public List<Basket.Line> unitsOf(int tickets) {
     List<Basket.Line> units = new ArrayList<>(List.of(new Basket.Line(order.name(), tickets)));

@@ -3,9 +3,9 @@ package toystore.internal.stored.checkout;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the size of a batch or a page in bytes. The first item is always accepted, whatever its
- * size. The largest item is a basket of about 600 kB, which still fits into one message together
- * with {@link #BYTES} more bytes.
+ * Limits the size of a batch or a page to {@link #BYTES} bytes. The first item is always accepted,
+ * even if it exceeds this limit. That is safe, because the largest item is a basket of about 600
+ * kB. A message has room for such a basket and a full budget.
  */
 public final class ByteBudget {
   public static final int BYTES = 256 << 10;

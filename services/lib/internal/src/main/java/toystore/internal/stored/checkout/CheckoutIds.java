@@ -19,8 +19,8 @@ public final class CheckoutIds {
 
   /**
    * Builds the id of a checkout from 88 random bits and the number of the checkout's first journal
-   * record. The number is XORed with a mask that is derived from the random bits. The id thus leads
-   * directly to the record, so the store needs no index of random ids.
+   * record. The number is XORed with a mask that is derived from the random bits. The store can
+   * compute the record's number from the id, so it needs no index of random ids.
    */
   public static UUID checkout(UUID random, long number) {
     long high = random.getMostSignificantBits();
@@ -57,8 +57,9 @@ public final class CheckoutIds {
   }
 
   /**
-   * Converts a hold id into the form that is stored in an order which a journal record places. This
-   * form has the UUID version 8, by which such orders are recognised.
+   * Converts the catalog's id of a hold into the hold id that an order of a checkout stores. The
+   * result has the UUID version 8. This version marks the order as placed by a journal record, and
+   * not by a plain purchase.
    */
   public static UUID inOrder(UUID hold) {
     return withVersion(hold, 8);

@@ -20,11 +20,13 @@ public sealed interface CheckoutRequest extends CborRecord {
   }
 
   /**
-   * Returns the id that this request has in common with its repetitions. The leader remembers a
-   * refusal under this id, so that a delayed earlier attempt cannot succeed after the refusal.
+   * Returns the id that all attempts of this request have in common. When the leader refuses one
+   * attempt, it remembers the refusal under this id. So a delayed earlier attempt cannot succeed
+   * after the refusal.
    *
-   * <p>Returns null for a request that can never succeed after it was refused. A confirm does need
-   * an id: it is refused while its checkout waits in a queue, and can succeed later.
+   * <p>Returns null if the request needs no such protection, because a refusal of it is final
+   * anyway. A confirm does need the protection: it is refused while its checkout waits in a queue,
+   * but could succeed once the checkout has its turn.
    */
   default @Nullable UUID repetitionId() {
     if (this instanceof Keyed keyed) {
@@ -50,8 +52,9 @@ public sealed interface CheckoutRequest extends CborRecord {
     }
 
     /**
-     * Returns whether this request is a repetition of the request that a journal record has stored
-     * as {@code first}.
+     * Returns whether this request is a repetition of an earlier request.
+     *
+     * @param first the key of the earlier request, as its journal record stores it
      */
     default boolean repeats(@Nullable RequestKey first) {
       return key().equals(first);
@@ -149,8 +152,8 @@ public sealed interface CheckoutRequest extends CborRecord {
    * @param terms the refund details; null if the request sets none of them
    * @param by the name of the client
    * @param takesUsed true if tickets that were already admitted may be cancelled. Null counts as
-   *     false. This field is not part of the digest in {@link #key}, so a request that is already
-   *     stored is still recognised and keeps its outcome
+   *     false. The digest in {@link #key} leaves this field out. So a retry still matches a first
+   *     attempt that was stored without the field, and gets the outcome of that attempt
    */
   @CborTag(6)
   record Cancel(
@@ -184,8 +187,10 @@ public sealed interface CheckoutRequest extends CborRecord {
     }
 
     /**
-     * Returns whether this request repeats {@code first}, even if that attempt had {@code ifUnused}
-     * set to false. The clients of release 1.5.0 sent false where current clients send true.
+     * Returns whether this request repeats the earlier request whose key is {@code first}. The two
+     * requests also match if they differ only in that the earlier request had {@link
+     * RefundDetails#ifUnused()} set to false. The clients of release 1.5.0 sent false where current
+     * clients send true.
      */
     @Override
     public boolean repeats(@Nullable RequestKey first) {
@@ -238,9 +243,10 @@ public sealed interface CheckoutRequest extends CborRecord {
     }
 
     /**
-     * Returns the cancellation that is the first half of this exchange. It gets a derived key,
-     * because the new checkout uses the key of the request. The order log finds the checkout's hold
-     * through that key.
+     * Returns the cancellation that is the first half of this exchange. The second half, the new
+     * checkout, must have the key of this request, because the order log uses that key to find the
+     * checkout that a hold belongs to. So the cancellation gets another key, which is derived from
+     * the request's key.
      */
     public Cancel cancel() {
       return new Cancel(

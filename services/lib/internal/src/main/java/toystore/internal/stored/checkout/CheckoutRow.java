@@ -16,14 +16,16 @@ import toystore.protocol.api.Price;
 import toystore.protocol.api.Refusal.Reason;
 
 /**
- * The state of a checkout at one point in time. The times are on the clock of the order log, in
+ * The state of a checkout at one point in time. The times are in the log time of the order log, in
  * milliseconds.
  *
  * @param holdId the hold with which the catalog has set the units aside, or {@link #NO_HOLD}
- * @param closed whether an expired checkout can no longer be confirmed
+ * @param closed for an expired checkout, whether the expiry is final, so that no confirm can
+ *     succeed
  * @param firstOrder the order number of the first line, or -1 if the checkout is not confirmed
  * @param pools the units that the checkout has taken from each pool
- * @param entry how the checkout has entered a queue
+ * @param entry the queue that the checkout has entered, with the conditions for its turn; null if
+ *     it has entered no queue
  * @param cause why a late payment, which is an attempt to confirm the expired checkout, was refused
  * @param paidBy the payment label; see {@link PaidBy#of(CheckoutRow)}
  */
@@ -46,8 +48,8 @@ public record CheckoutRow(
     implements CborRecord {
 
   /**
-   * The hold id of a checkout that has waited in a queue and has not got its turn, so that it has
-   * no units.
+   * The placeholder for the hold id of a checkout that has entered a queue but has not got its
+   * turn. The catalog has set no units aside for such a checkout.
    */
   public static final UUID NO_HOLD = new UUID(0, 0);
 
@@ -148,8 +150,9 @@ public record CheckoutRow(
   }
 
   /**
-   * Returns this checkout in the confirmed state, with orders from the number {@code first} on. The
-   * hold, the lines and the units of pools are parameters, because a late payment holds the units
+   * Returns this checkout in the confirmed state. Its orders have the numbers from {@code first}
+   * on. The caller passes the hold, the lines and the units of pools, because they can differ from
+   * those of the reservation. If an expired checkout is confirmed, the catalog has held its units
    * anew.
    */
   public CheckoutRow confirmed(
@@ -220,10 +223,10 @@ public record CheckoutRow(
   /**
    * Returns the checkout as the API shows it.
    *
-   * @param nowMs the time on the clock of the order log, from which the remaining seconds of a
-   *     reservation are computed
-   * @param ahead the number of checkouts before this checkout in its queue; null if it does not
-   *     wait, and in an event of the feed
+   * @param nowMs the log time of the order log, from which the remaining seconds of a reservation
+   *     are computed
+   * @param ahead the number of checkouts before this checkout in its queue; null if the checkout
+   *     does not wait, or if the result is for an event of the feed
    */
   public Checkout view(long nowMs, @Nullable Long ahead) {
     List<Checkout.Line> shown = new ArrayList<>(lines.size());

@@ -6,10 +6,10 @@ import toystore.internal.id.Uuids;
 import toystore.internal.message.purchase.PurchaseRequest;
 
 /**
- * The two kinds of id that a purchase or a change of products can get from its idempotency key. A
- * <em>shared</em> id depends only on the key, so all clients get the same id for it. A
- * <em>client's</em> id depends on the key and on the name of the client. The two kinds have
- * different UUID versions. The formula must not change, because stored data depends on it.
+ * Handles the two kinds of id that a purchase or a change of products can get from its idempotency
+ * key. A <em>shared</em> id depends only on the key, so all clients get the same id for the same
+ * key. A <em>per-client</em> id depends on the key and on the name of the client. The two kinds
+ * have different UUID versions. The formula must not change, because stored data depends on it.
  */
 public final class KeyIds {
   /** The name of all clients that have not identified themselves. */
@@ -37,7 +37,7 @@ public final class KeyIds {
     return isFromKey(purchase.orderId()) ? purchase.orderId() : null;
   }
 
-  /** Converts a shared id into the client's own id for the same key. */
+  /** Converts a shared id into the per-client id for the same key. */
   public static UUID ofClient(String client, UUID shared) {
     UUID hash =
         CheckoutIds.withVersion(CheckoutIds.of("client", client, shared.toString()), OF_CLIENT);

@@ -48,18 +48,19 @@ public record Paid(long shop, long staff, long free) {
   }
 
   /**
-   * Returns the step, in cents, in which these amounts can be divided. It is the currency's
-   * smallest unit if all amounts are multiples of that unit, and otherwise one cent. For example, a
-   * store that uses yen can have fractions of a yen from an earlier release or from the API.
+   * Returns the rounding step, in cents, for dividing the amounts in {@code sums}. The step is the
+   * currency's smallest unit, {@code unit}, if all amounts are multiples of it. Otherwise it is one
+   * cent. That case occurs if, for example, an earlier release or a request to the API has stored
+   * fractions of a yen.
    */
   public static int unitOf(int unit, long... sums) {
     return LongStream.of(sums).allMatch(sum -> sum % unit == 0) ? unit : 1;
   }
 
   /**
-   * Splits {@code cents} of the total among the shop, the staff and the free part, in the same
-   * proportions as the total. If {@code cents} grows by whole currency units, no part of the result
-   * shrinks.
+   * Takes {@code cents} out of the total, and returns how they split among the shop, the staff and
+   * the free part. The result has the same proportions as the total. The rounding is monotonic: if
+   * {@code cents} grows by whole currency units, no part of the result shrinks.
    *
    * @param unit the smallest unit of the currency, in cents; see {@link BoughtOrder#currencyUnit}
    */
@@ -81,8 +82,9 @@ public record Paid(long shop, long staff, long free) {
 
   /**
    * Returns the parts that remain after a refund of {@code cents} under a payment label. The refund
-   * is subtracted from the part that the label belongs to. If it exceeds that part, the excess is
-   * subtracted from the other parts.
+   * is subtracted from the shop's part if the label is null, from the free part if it is "free",
+   * and otherwise from the staff's part. If the refund exceeds that part, the excess is subtracted
+   * from the other parts.
    */
   public Paid afterRefund(@Nullable String label, long cents) {
     long total = Math.max(0, total() - cents);

@@ -68,8 +68,9 @@ public final class PaidBy {
   }
 
   /**
-   * Returns the label that a checkout's reference implies, or null. It applies to a checkout that
-   * has no label of its own.
+   * Returns the payment label that the box office of release 1.2.0 encoded in a checkout's
+   * reference, or null if the reference contains none. This label applies only if the checkout has
+   * no label of its own.
    */
   public static @Nullable String inReference(@Nullable String reference) {
     if (reference == null) {

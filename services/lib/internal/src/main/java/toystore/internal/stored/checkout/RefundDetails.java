@@ -13,8 +13,8 @@ import toystore.protocol.api.Added;
  * @param cents the amount to refund, or null for the value of the tickets
  * @param payBack whether the shop pays the money back
  * @param once a label that only one refund of the order may have, which prevents a duplicate refund
- * @param divides true if the request does not say who pays, so that the store divides the refund
- *     among those who received the money
+ * @param divides true if the request does not say who pays the refund. The store then splits the
+ *     refund between the shop and the staff, according to who took the buyer's money
  * @param byCard the cents that are booked under {@link PaidBy#CARD}. The rest of the money is
  *     booked under {@code paidBy}
  */
@@ -48,8 +48,9 @@ public record RefundDetails(
   }
 
   /**
-   * Returns these details with {@code divides} set to false. The digest in a request's key is
-   * computed from this form.
+   * Returns these details with {@code divides} set to false. The hash by which the store recognises
+   * a repeated request ({@link RequestKey#digest}) is computed from this form, so it does not
+   * depend on {@code divides}.
    */
   RefundDetails undivided() {
     return new RefundDetails(units, ifUnused, cents, payBack, once, paidBy, false, byCard);

@@ -16,23 +16,25 @@ import toystore.protocol.api.Refund;
  * The tickets and the money of a cancellation. The journal stores this row beside the {@link
  * Cancellation}, except in records from before the store supported tickets.
  *
- * <p>If a request does not list its tickets, the store chooses them from the highest number down,
- * unused tickets first. So the two numbers {@code unusedFrom} and {@code allFrom} describe all
- * tickets that it has chosen for this and the earlier cancellations of the order, even if the order
- * has a million units.
+ * <p>If a request does not list its tickets, the store chooses them. It first takes the unused
+ * tickets and then the admitted ones, each from the highest number down. So it only needs to record
+ * how far down it has got, in {@code unusedFrom} and {@code allFrom}. These two numbers describe
+ * all tickets that the store has chosen in the order's cancellations so far, even if the order has
+ * a million units.
  *
- * <p>A refund with several payers is stored as several records, one for each part.
+ * <p>A refund can have several payers, such as the shop and the staff. It is then stored as several
+ * records, one for each payer's part.
  *
  * @param number the position among the cancellations of the order, beginning with 1
  * @param units the numbers of the cancelled tickets; null if there are more than {@link
  *     Refund#MAX_UNITS}
- * @param named whether the request has listed the tickets itself
+ * @param named true if the request has listed the tickets, false if the store has chosen them
  * @param remainingCents the part of the order's total that is not refunded after this record
  * @param unusedFrom each ticket with this or a higher number is cancelled, unless it was ever
  *     admitted
  * @param allFrom each ticket with this or a higher number is cancelled
  * @param parts in the first record of a refund, the whole refund split by payer; null if the store
- *     has not considered how the order was paid
+ *     has not split the refund according to who took the order's money
  * @param partOf in a later record of a refund, the {@code number} of the refund's first record;
  *     otherwise null
  */
@@ -61,8 +63,13 @@ public record RefundRow(
   }
 
   /**
-   * Returns this row with another amount and payer, as the first record of the refund {@code
-   * whole}.
+   * Returns a copy of this row with another amount and payer, for use as the first record of a
+   * refund.
+   *
+   * @param amount the cents that this record refunds
+   * @param byShop whether the shop pays this amount
+   * @param label the payment label of this amount, or null
+   * @param whole the whole refund split by payer, including the parts in later records
    */
   public RefundRow with(long amount, boolean byShop, @Nullable String label, @Nullable Paid whole) {
     return changed(amount, byShop, label, exchange, whole);

@@ -50,7 +50,9 @@ public record StockMove(
   }
 
   /**
-   * Returns this move with the kept units of an exchange, or unchanged if {@code exchange} is null.
+   * Returns this move as a part of an exchange. The result lists the units that pass from the old
+   * tickets to the new ones, and so stay sold. Returns this move unchanged if {@code exchange} is
+   * null.
    */
   public StockMove in(@Nullable ExchangeLink exchange) {
     return exchange == null
@@ -59,16 +61,18 @@ public record StockMove(
   }
 
   /**
-   * Returns how many of these units of a product or pool change their state. The units that an
-   * exchange keeps do not.
+   * Returns how many units of a product or pool this move actually changes. That is {@code units},
+   * less the units that stay sold in an exchange because they pass from the old tickets to the new
+   * ones.
    */
   public int moved(String name, int units) {
     return units - ExchangeLink.unitsOf(name, kept);
   }
 
   /**
-   * Returns the units of pools that move together with the lines. Each pool has its own hold, and
-   * these holds are numbered after the holds of the lines.
+   * Returns the units of pools that this move changes in addition to the products in its lines.
+   * Each line and each pool has its own hold. The holds are numbered, first those of the lines and
+   * then those of the pools.
    */
   public List<PoolShare> shares() {
     return requireNonNullElse(pools, List.of());
@@ -108,7 +112,10 @@ public record StockMove(
       return sold;
     }
 
-    /** Returns 1 if buyers get the units, -1 if they give them back, and otherwise 0. */
+    /**
+     * Returns 1 if the move gives the units to a buyer, by reserving or selling them. Returns -1 if
+     * it puts the units back on hand, and otherwise 0.
+     */
     public int taken() {
       return reserved + sold;
     }

@@ -5,8 +5,9 @@ import toystore.internal.codec.CborTag;
 import toystore.internal.stored.checkout.RequestKey;
 
 /**
- * A journal entry that extends the reservation of a checkout. It stores only the new deadline,
- * because a small request must not store a large checkout again.
+ * A journal entry that extends the reservation of a checkout. It stores the new deadline, but no
+ * copy of the checkout. A checkout can be large, and a small request must not add that much data to
+ * the journal.
  *
  * @param checkout the number of the checkout's first record
  * @param base the number of the newest record that contains the whole checkout

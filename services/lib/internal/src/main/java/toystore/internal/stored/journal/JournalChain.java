@@ -17,8 +17,9 @@ public final class JournalChain {
    * @param reserved the units that checkouts currently reserve
    * @param ordered the units in the orders that the records have placed
    * @param returned the units that cancellations have put on hand again
-   * @param pool whether the records use the name as a pool. A pool's units move only through
-   *     records, so its totals are complete
+   * @param pool whether these are the totals of a pool. Every sale from a pool has a journal
+   *     record, so a pool's totals are complete. A product's totals lack its plain purchases, which
+   *     have no record
    */
   public record Units(long reserved, long ordered, long returned, boolean pool) {
     public static final Units NONE = new Units(0, 0, 0, false);
@@ -69,9 +70,12 @@ public final class JournalChain {
   }
 
   /**
-   * Adds the units of one product or pool in a move to its totals. Units that pass from the old to
-   * the new tickets of an exchange must count as sold at every record. So they do not count as
-   * returned at the cancellation, but only when the new order adds them to the ordered units.
+   * Adds the units of one product or pool in a move to its totals.
+   *
+   * <p>An exchange is a cancellation followed by a new order, and some units may pass from the old
+   * tickets to the new ones. These units must count as sold (ordered less returned) even between
+   * the two records. So the cancellation does not count them as returned. Instead, the new order
+   * counts them as both ordered and returned.
    */
   private void count(StockMove move, String name, int quantity, boolean pool) {
     int sold = move.way().sold();

@@ -100,8 +100,9 @@ public sealed interface JournalEntry
   }
 
   /**
-   * Marks a beginning. It is the first record of the journal, which is written once all replicas
-   * support checkouts. It is also written when a restored store begins to run.
+   * Marks the start of a history of the store. This is the first record of the journal, and the
+   * store writes it once all replicas support checkouts. The store writes another such record
+   * whenever it begins to run after a restore.
    */
   record Begun() implements JournalEntry {}
 

@@ -36,7 +36,7 @@ public record JournalRecord(long number, Stamp stamp, long orders, JournalEntry 
   /**
    * The index and the times of the entry of the order log that created a record.
    *
-   * @param timeMs the time on the clock of the order log
+   * @param timeMs the log time of the order log, which deadlines use
    * @param wallMs the time on the leader's wall clock, which is meant for people to read
    */
   public record Stamp(long logIndex, long timeMs, long wallMs) {}

@@ -32,8 +32,8 @@ public record OrderCancelled(
     implements JournalEntry {
 
   /**
-   * Returns the id under which the journal's index keeps the number of an order's cancelled units,
-   * and the list of the order's cancellations.
+   * Returns the lookup key for an order's cancellations. The journal's index maps this key to the
+   * count of the order's cancelled units, and to the list of its cancellation records.
    */
   public static UUID indexId(long order) {
     return CheckoutIds.of("order", Long.toString(order));
@@ -62,7 +62,11 @@ public record OrderCancelled(
     return parts == null ? cents() : parts.total();
   }
 
-  /** Returns the entry for the next part of this refund, which another payer pays. */
+  /**
+   * Returns the entry for the next part of this refund. A refund with several payers, such as the
+   * shop and the staff, has one entry for each part. The new entry cancels no units, and books
+   * {@code cents} under the payment label {@code label}.
+   */
   public OrderCancelled nextPart(String label, long cents) {
     return new OrderCancelled(
         key.ofNextPart(),

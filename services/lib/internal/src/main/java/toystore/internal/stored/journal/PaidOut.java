@@ -17,12 +17,12 @@ import toystore.protocol.api.Payout;
 @CborTag(21)
 public record PaidOut(RequestKey key, long order, long cents, String paidBy, @Nullable String by)
     implements JournalEntry {
-  /** The id under which the journal's index keeps the list of all payouts. */
+  /** The lookup key that the journal's index maps to the list of all payouts. */
   public static final UUID ALL = CheckoutIds.of("payouts");
 
   /**
-   * Returns the id under which the journal's index keeps the cents that are owed for an order, and
-   * the list of the order's payouts.
+   * Returns the lookup key for an order's payouts. The journal's index maps this key to the cents
+   * that staff still owe for the order, and to the list of the order's payouts.
    */
   public static UUID indexId(long order) {
     return CheckoutIds.of("owed", Long.toString(order));

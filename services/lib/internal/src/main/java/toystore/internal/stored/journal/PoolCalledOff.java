@@ -44,17 +44,17 @@ public record PoolCalledOff(
   public record Start(long wallMs, boolean amounts, long archived, int waiting) {}
 
   /**
-   * Returns the label that a call-off of this pool puts into the field {@code once} of its refunds,
-   * so that no order is refunded twice. The label contains a hash of the pool's name, because the
-   * name itself can be too long for that field.
+   * Returns the label that a call-off of this pool puts into the field {@code once} of its refunds.
+   * Only one refund of an order can have a given label, so no order is refunded twice. The label
+   * contains a hash of the pool's name, because the name itself can be too long for that field.
    */
   public static String label(String pool) {
     return LABEL_START + HexFormat.of().formatHex(Sha256.of(pool.getBytes(UTF_8)), 0, LABEL_BYTES);
   }
 
   /**
-   * Returns the id under which the journal's index keeps the call-offs of the pool with this {@link
-   * #label}. The index has the number of the pool's newest call-off record, and a list with the
+   * Returns the lookup key for the call-offs of the pool with this {@link #label}. The journal's
+   * index maps this key to the number of the pool's newest call-off record, and to a list with the
    * first record of each call-off.
    */
   public static UUID indexId(String label) {

@@ -13,8 +13,9 @@ import toystore.internal.stored.token.TokenTable;
 import toystore.protocol.api.Added;
 
 /**
- * The effects of restoring a journal that may lack its newest records. A restore closes the
- * checkouts that were reserved or waiting, and makes the journal's access tokens valid again.
+ * Describes what a restore from a backup does to checkouts, access tokens and ticket codes. The
+ * backup's journal may lack the store's newest records. A restore closes the checkouts that are
+ * reserved or waiting in that journal, and makes the access tokens of that journal valid again.
  *
  * @param closed the reserved checkouts that the restore closes, oldest first
  * @param tokens the names of the valid tokens, or null if the store still kept its tokens in files
@@ -59,8 +60,9 @@ public record RestoreEffects(
     public void add(JournalRecord record) {
       JournalEntry entry = record.entry();
       if (!entry.fromRestore()) {
-        // The store has run since the last restore. So the checkouts which that restore ended are
-        // not effects of the current restore.
+        // This is an ordinary record, so any restore before it is an earlier restore, after which
+        // the store ran again. Forget the checkouts that the earlier restore ended, because they
+        // are not effects of the current restore.
         justClosed.forEach(open::remove);
         justClosed.clear();
         waiting -= justLeft;

@@ -28,8 +28,9 @@ public sealed interface TicketEntry extends JournalEntry {
   @Nullable String by();
 
   /**
-   * Returns null for a new change. After a restore, the leader repeats the changes of tickets that
-   * the restore has dropped. For such a repetition, returns the record that first made the change.
+   * Returns the record that first made this change, if this entry repeats it after a restore. The
+   * leader repeats the changes of tickets that a restore has dropped. Returns null for a new
+   * change.
    */
   @Nullable Original original();
 
@@ -42,8 +43,8 @@ public sealed interface TicketEntry extends JournalEntry {
    */
   record Original(String hash, long wallMs) {
     /**
-     * Returns the original of the change in a record. If the change is not a repetition, the
-     * original is the record itself.
+     * Identifies the record that first made the change in {@code record}. That is {@code record}
+     * itself, unless it repeats a change that a restore has dropped.
      */
     public static Original of(JournalRecord record) {
       Original earlier = record.entry() instanceof TicketEntry entry ? entry.original() : null;

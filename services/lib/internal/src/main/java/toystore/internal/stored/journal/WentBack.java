@@ -7,20 +7,23 @@ import toystore.internal.http.ApiProblem;
 /**
  * A journal entry which says that the store was rolled back: it lacks orders, refunds, payouts or
  * call-offs that its backups contain. The store then stops its sales and refunds, until an operator
- * accepts the loss or restores a backup (docs/internals/design/backups.md).
+ * accepts the loss or restores a backup (docs/internals/design/backups.md). When the operator
+ * accepts the loss, the store writes a second entry of this kind, with {@code accepted} set.
  *
- * <p>Only a backup of the store's current history can prove a rollback. The history is identified
- * by the hash of the newest record that is a {@code Begun} or an accepted loss. A {@code Begun} is
- * written after the first start and after each restore. It contains a time, so even two restores of
- * the same restore point get different hashes. A backup belongs to the current history if it
- * contains the identifying record, and no {@code Restored} or {@code Begun} after it.
+ * <p>A backup is evidence of a rollback only if it belongs to the store's current history. A
+ * history starts with one of two records: a {@link JournalEntry.Begun}, which the store writes
+ * after its first start and after each restore, or the acceptance of a loss. The running hash of
+ * that record is the id of the history. The record contains a time, so even two restores of the
+ * same restore point get different ids. A backup belongs to the current history if it contains the
+ * history's first record, and no {@code Restored} or {@code Begun} after it.
  *
- * <p>When the operator accepts the loss, the store writes a second record of this kind, with {@code
- * accepted} set. The backups with the lost sales lack that record, so no host can use them to prove
- * a rollback again. Each {@link Report} says for which history it was made, and the order log
- * ignores a request to stop that was made for an earlier history.
+ * <p>Accepting a loss thus starts a new history. The backups with the lost sales do not belong to
+ * it, so no host can use them to stop the sales again. Each {@link Report} contains the id of the
+ * history in which the rollback was found. The order log ignores the report of a rollback if that
+ * history has ended meanwhile.
  *
- * @param firstOrder the first order number that the store assigns a second time
+ * @param firstOrder the number of the first lost order. From this number on, the store assigns
+ *     order numbers a second time
  */
 @CborTag(22)
 public record WentBack(long firstOrder, boolean accepted) implements JournalEntry {
@@ -42,17 +45,18 @@ public record WentBack(long firstOrder, boolean accepted) implements JournalEntr
           + " 'toyctl backup compare --accept'";
 
   /**
-   * The error that clients get while sales are stopped. Its status is 503, because that status says
-   * nothing about the outcome of earlier attempts, and leaves a paid checkout open. The field
-   * "requested" contains {@link #CODE}, by which toyctl distinguishes this error from the 503 of a
-   * busy store.
+   * The error that clients get while sales are stopped. Its status is 503, which means that the
+   * outcome is unknown. So a client does not conclude that its earlier attempts have failed, and a
+   * shop does not give up a checkout that is already paid. The field "requested" contains {@link
+   * #CODE}, by which toyctl distinguishes this error from the 503 of a busy store.
    */
   public static final ApiProblem REFUSAL = new ApiProblem(503, WHY, CODE, null);
 
   /**
-   * The error that the order leader sends to a front end while sales are stopped, for a call whose
-   * answer type cannot express the stop. Its status is 423, because the front end would retry after
-   * status 503. The front end sends {@link #REFUSAL} to its client instead.
+   * The error that the order leader sends to a front end while sales are stopped, if the call has
+   * no regular answer that means "sales are stopped". Its status is 423, because the front end
+   * would retry after status 503. The front end converts this error into {@link #REFUSAL} for its
+   * client.
    */
   public static final ApiProblem LEADER_REFUSAL = new ApiProblem(423, WHY);
 

@@ -20,13 +20,15 @@ import toystore.protocol.api.Basket;
 /**
  * A request of the order leader to the catalog to hold either all lines of a basket or none.
  *
- * @param keyId the key of the only journal record that may use this hold
- * @param claims the customer's other units of the basket's products, with which the catalog checks
- *     the limits for each customer. A line without a claim has no other units. If the list is null,
- *     the catalog checks no limits and only the order log does, as older replicas expect
- * @param poolClaims the customer's other units of the pools that the basket uses, as far as the
- *     leader knows these pools
- * @param orLess whether a total below the expected one is accepted
+ * @param keyId the id of the request that the hold is for. Only the journal record with this id as
+ *     its key may use the hold
+ * @param claims for each line, the units of its product that the customer has or wants apart from
+ *     this basket. The catalog needs them to check the limits for each customer. A line is left out
+ *     if the customer has no such units. If the list is null, the catalog checks no limits, which
+ *     is how older replicas behave. The order log checks the limits in any case
+ * @param poolClaims like {@code claims}, for the pools that the basket uses according to the
+ *     leader's copy of the catalog's rows
+ * @param orLess whether a total below {@code expectedCents} is accepted
  * @param inTurn see {@link #hasTurn}
  * @param brought for an exchange, the units of the old tickets. The catalog holds only the units
  *     that the basket needs beyond these
@@ -66,12 +68,13 @@ public record BasketHold(
   public record PoolClaim(String name, long owned, long pending) {}
 
   /**
-   * Returns whether the leader has checked that the queues allow this basket to take units. If it
-   * has not, the catalog answers {@link NotInTurn} for a basket that uses a pool with a queue.
+   * Returns whether the leader has checked that this basket may take units without passing anybody
+   * in a queue. If the leader has not checked this, and the basket uses a pool with a queue, the
+   * catalog answers {@link NotInTurn}.
    *
-   * <p>Any value of {@code inTurn} other than null counts as true. Releases have stored only true
-   * or null. The recorded bytes in the compatibility tests also contain false, which has always
-   * counted as true.
+   * <p>Any value of {@code inTurn} other than null counts as true, even false. No release has
+   * stored false. That value occurs only in the recorded bytes of the compatibility tests, and has
+   * always counted as true.
    */
   public boolean hasTurn() {
     return inTurn != null;
@@ -111,8 +114,9 @@ public record BasketHold(
   }
 
   /**
-   * Returns the units that this basket needs of each product and pool. {@code stock} looks these up
-   * by name.
+   * Returns the units that this basket needs of each product and pool.
+   *
+   * @param stock returns the product or pool with a given name, or null
    */
   public Demand demand(Function<String, @Nullable Article> stock) {
     return new Demand(lines, hasCustomer, stock).less(brought);
@@ -137,9 +141,9 @@ public record BasketHold(
    * {@code moves}, then releases holds, and then decides the new holds.
    *
    * @param released the ids of holds that no journal record will ever use
-   * @param ownedForMs for how many milliseconds the sender has kept track of its holds. It will not
-   *     report the outcomes of older holds, such as those of earlier leaders, so the catalog must
-   *     ask the order log to decide them
+   * @param ownedForMs for how many milliseconds the order leader has been tracking the holds that
+   *     it requests. It will never report the outcome of an older hold, such as a hold of an
+   *     earlier leader. So the catalog must ask for the outcomes of those holds
    */
   public record Batch(
       StockMove.Page moves, List<UUID> released, List<BasketHold> holds, long ownedForMs)
@@ -148,8 +152,8 @@ public record BasketHold(
   /**
    * The answers to a batch, one for each hold.
    *
-   * @param followed the number of journal records whose stock changes the catalog has applied, and
-   *     that are visible at every front end
+   * @param followed the number of journal records that the catalog has applied to its stock. Every
+   *     front end already shows the resulting stock
    */
   public record Answers(long logTimeMs, long followed, List<Answer> answers)
       implements CborRecord {}

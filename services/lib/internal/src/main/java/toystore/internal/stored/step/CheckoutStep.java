@@ -35,8 +35,8 @@ public record CheckoutStep(
   /**
    * A hold that the catalog has granted.
    *
-   * @param askedAtMs a time that the clock of the order log had reached before the leader asked for
-   *     the hold
+   * @param askedAtMs the log time of the order log just before the leader asked for the hold. The
+   *     replicas use it to refuse a hold that is so old that its tombstone may have been deleted
    * @param random 128 secret bits for the id of a new checkout
    * @param terms the quote for each line: the price, version and limit at which the line is held
    */

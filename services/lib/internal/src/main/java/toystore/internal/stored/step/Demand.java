@@ -117,8 +117,8 @@ public final class Demand {
   }
 
   /**
-   * Lowers the {@link #needs} by the units of the old tickets that the buyer hands in for an
-   * exchange. The {@link #shares} are not lowered.
+   * Subtracts from the {@link #needs} the units of the old tickets that the buyer hands in for an
+   * exchange. {@link #shares} still returns the basket's full units of each pool.
    */
   Demand less(@Nullable List<Basket.Line> brought) {
     if (brought != null) {
@@ -161,9 +161,9 @@ public final class Demand {
   }
 
   /**
-   * Returns the pools that have a queue and from which this basket needs units. An exchange can
-   * also be subject to the queues of pools from which it needs no additional units. Only the order
-   * leader checks those queues.
+   * Returns the pools that have a queue and from which this basket needs units. In an exchange,
+   * this omits a pool for which the old tickets already supply enough units. The queue of such a
+   * pool can still apply to the exchange, but only the order leader checks that.
    */
   public List<Article> queues() {
     return shares.isEmpty()
@@ -176,8 +176,9 @@ public final class Demand {
   }
 
   /**
-   * Returns the refusal if a product or pool of the basket is not on sale, or null if all are open.
-   * The refusal names one that has closed, or otherwise the one that opens last.
+   * Returns the refusal if a product or pool of the basket is not on sale, or null if all are on
+   * sale. If the sale of a product or pool has closed, the refusal contains its name. Otherwise it
+   * contains the name of the product or pool whose sale opens last.
    */
   public CheckoutAnswer.@Nullable Barred saleTimeRefusal() {
     CheckoutAnswer.Barred last = null;

@@ -10,12 +10,12 @@ import toystore.internal.stored.checkout.CheckoutRequest;
 import toystore.internal.stored.checkout.QueueEntry;
 
 /**
- * One round of the queues, as a single entry of the order log. It contains the order leader's plan:
- * which pools get their draw, which checkouts get their turn or enter a queue, and which checkouts
- * expire.
+ * An entry of the order log with which the order leader serves the queues once; this is called a
+ * <em>round</em>. The entry contains the leader's plan: which pools get their draw, which checkouts
+ * get their turn or enter a queue, and which checkouts expire.
  *
- * @param revision the revision of the queues on which the plan is based. If the queues have another
- *     revision when the entry is applied, the round has no effect
+ * @param revision the version of the queues' state on which the plan is based. If the queues have
+ *     another version when the entry is applied, the round has no effect
  * @param ends the numbers of the waiting checkouts that expire. They expire only if no step fails
  * @param steps the steps in their order. Each step was planned on the assumption that the earlier
  *     steps succeed, so the round stops at the first step that fails
@@ -52,8 +52,8 @@ public record QueueRound(long revision, List<Opening> draws, List<Long> ends, Li
   /**
    * Decides a new request that does not have to wait.
    *
-   * @param entry set if the request was willing to wait, in which case this step counts as its
-   *     turn; otherwise null
+   * @param entry null unless the request asked to join a queue. In that case, it says which queue,
+   *     and this step counts as the checkout's turn in that queue
    */
   @CborTag(2)
   public record Pass(CheckoutStep step, @Nullable QueueEntry entry) implements Step {}

@@ -10,15 +10,15 @@ import toystore.db.log.files.BoundedInput;
 import toystore.internal.codec.Json;
 
 /**
- * The secrets of access tokens that were revoked or replaced according to the backups. A restore
- * could make such a secret valid again. So it writes these secrets into a file in the data
- * directory, and the order leader repeats the changes that ended them
- * (docs/internals/design/node.md#tokens).
+ * The secrets of access tokens that were revoked or replaced according to the backups. Restoring an
+ * older state could make such a secret valid again. To prevent that, the restore writes the hashes
+ * of these secrets into a file in the data directory. The order leader then repeats the changes
+ * that revoked or replaced them (docs/internals/design/node.md#tokens).
  *
- * <p>The leader ends these secrets before it answers any front end's poll for the tokens. They end
- * at once, without the grace period that a replaced token usually has.
+ * <p>The leader does this before it answers any front end's poll for the tokens. The secrets become
+ * invalid at once, without the grace period that a replaced token usually has.
  *
- * @param byHash the change that has ended each secret, by the hash of that secret
+ * @param byHash the change that has revoked or replaced each secret, by the hash of that secret
  */
 public record EndedTokens(Map<String, TokenChange> byHash) {
   /** The name of the file in the data directory. */
@@ -34,9 +34,10 @@ public record EndedTokens(Map<String, TokenChange> byHash) {
   }
 
   /**
-   * Returns the changes that must be repeated, because they end secrets that are still valid in the
-   * table. A change can add a replacement secret that has ended too, so further changes may be due
-   * afterwards.
+   * Returns the changes that must be repeated, because they revoke or replace secrets that are
+   * still valid in the table. Repeating a replacement adds a new secret, which may itself have been
+   * revoked or replaced later. So after these changes are applied, this method can return further
+   * changes.
    */
   public List<TokenChange> dueIn(TokenTable table) {
     return table.tokens().stream()
