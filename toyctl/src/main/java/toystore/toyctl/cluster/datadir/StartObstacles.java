@@ -37,8 +37,8 @@ public final class StartObstacles {
   private final Path failureFile;
 
   /**
-   * The marker file that {@link #permitNewStore} creates. The file is empty, because a restore
-   * refuses a data directory that contains any data.
+   * The marker file that {@link #permitNewStore} creates. The file is empty so that it does not
+   * block a restore, which refuses a data directory that contains any non-empty file.
    */
   private final Path newStorePermit;
 
@@ -145,7 +145,8 @@ public final class StartObstacles {
 
   /**
    * Refuses to create a new catalog if the store has several hosts and all catalog replicas are on
-   * one of them. Such a store would sell from old stock if that host missed a restore.
+   * one of them. If the other hosts were later restored from a backup and the catalog's host were
+   * not, the store would sell from the catalog's old stock.
    */
   public void checkNewCatalog(StoreConfig config, List<Topology.Node> starting) throws IOException {
     List<String> catalogs = config.nodes(Role.CATALOG).stream().map(Topology.Node::name).toList();

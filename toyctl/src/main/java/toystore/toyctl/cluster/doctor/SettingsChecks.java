@@ -14,8 +14,8 @@ import toystore.settings.Topology.Node;
 /** Finds settings that are valid one by one, but work against each other. */
 public final class SettingsChecks {
   /**
-   * The longest duration of an election, in election timeouts. An election takes longer only if the
-   * vote is split repeatedly.
+   * The time that these checks allow for an election, as a multiple of the election timeout. An
+   * election takes longer only if the vote is split repeatedly.
    */
   private static final int ELECTION = 3;
 

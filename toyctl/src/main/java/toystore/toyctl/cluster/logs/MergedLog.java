@@ -18,8 +18,9 @@ public final class MergedLog {
   private final Function<String, LineReader> opener;
 
   /**
-   * The readers that have reached the end of their log file. They are skipped until all readers
-   * have reached the end, because each poll of such a reader reads its files again.
+   * The readers that have reached the end of their log file. The merge does not poll them again
+   * until all other readers have reached the end too. This saves work, because each poll of a
+   * reader at its end has to access the log files.
    */
   private final Set<LineReader> ended = new HashSet<>();
 

@@ -112,9 +112,13 @@ public record Histories(StoreConfig config, Map<Node, MemberGroup> groups) {
   }
 
   /**
-   * Returns an extra warning if the host also has a replica that is the only member of its group,
-   * and otherwise an empty string. That replica has no majority to be compared with. But if all
-   * other replicas of the host have a different history, that replica has a different history too.
+   * Returns an extra warning if, besides the outsiders, the host has a replica that is the only
+   * member of its group. Otherwise returns an empty string. A replica that is alone in its group
+   * cannot be compared with a majority. But if all other replicas on its host have the wrong
+   * history, it must have the wrong history too.
+   *
+   * @param outsiders the replicas of this host whose history differs from that of their group's
+   *     majority
    */
   private String onlyReplicaOn(String host, List<Node> outsiders) {
     List<Node> others =
@@ -138,8 +142,9 @@ public record Histories(StoreConfig config, Map<Node, MemberGroup> groups) {
   }
 
   /**
-   * Returns the answer of one replica of the majority, or empty if there is no majority. A majority
-   * exists if more than half of the replicas of this role have agreed on the same group id.
+   * Returns the report of one replica that belongs to the majority of its group, or empty if there
+   * is no majority. A majority exists if more than half of the replicas of this role have agreed on
+   * the same group id, and so have the same history.
    */
   private Optional<MemberGroup> majority(Role role) {
     List<MemberGroup> begun = answers(role).filter(one -> one.founding().agreed()).toList();

@@ -31,7 +31,8 @@ public final class RowCursor<T> {
    * Creates a cursor that begins at row number {@code first}.
    *
    * @param end the number of rows that the replica is known to have. A page beyond these rows is
-   *     not prefetched, because its rows may not exist until the caller asks for them
+   *     fetched only when the caller asks for it. A prefetch could come too early, before the
+   *     replica has those rows
    */
   RowCursor(Pages<T> pages, ToLongFunction<T> numberOf, long first, long end) {
     this.pages = pages;

@@ -28,8 +28,8 @@ import toystore.toyctl.cluster.TextTable;
  * @param placedBy the replica that was the leader when the order was placed, or null if no replica
  *     remembers the leader
  * @param term the term of the order's entry in the Raft log, or null if no replica remembers it
- * @param hold the state of the order's hold (its reservation of stock), or null if no catalog
- *     leader answered
+ * @param hold the state of the order's hold (the units that the catalog set aside for it), or null
+ *     if no catalog leader answered
  * @param sale the order with its checkout and customer, or null if it was not read from a front end
  * @param refunds all cancellations of the order, including those that only give money back and take
  *     back no units; null if they were not read from a front end
@@ -104,7 +104,7 @@ public record OrderOrigin(
         + " left";
   }
 
-  /** The origin as text, with times in the time zone of the user. */
+  /** Returns the origin as text, with times in the given zone. */
   public String text(ZoneId zone) {
     TextTable table = new TextTable("REPLICA", "HAS THE ORDER", "SINCE", "HOW");
     for (Replica replica : replicas) {

@@ -67,7 +67,8 @@ public final class AttachedNode {
       stopper.stop(notStopped, true, Deadline.in(STOP_TIME)).requireGone(true);
     }
     // If the run file is gone, the code above has sent no signal, so send SIGTERM here. Use the
-    // ProcessHandle, because Process.destroy would also close the node's standard input.
+    // ProcessHandle, because Process.destroy would also close the node's standard input. The node
+    // would then end abruptly instead of stopping cleanly.
     process.toHandle().destroy();
     if (!process.waitFor(STOP_TIME.toMillis(), TimeUnit.MILLISECONDS)) {
       new StopResult(List.of(), List.of(name)).requireGone(false);

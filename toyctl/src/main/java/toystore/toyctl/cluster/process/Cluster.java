@@ -197,9 +197,10 @@ public final class Cluster {
   }
 
   /**
-   * Stops nodes so that they can be healed. A node is stopped in two cases: it keeps crashing and
-   * the supervisor keeps restarting it, or it is the only replica of its group that serves no
-   * clients. Throws an exception if any other of the given nodes is running.
+   * Stops nodes so that they can be healed. This method stops a node in two cases. In the first,
+   * the node keeps crashing and the supervisor keeps restarting it. In the second, the node runs
+   * but serves no clients, while all other replicas of its group are ready. If one of the given
+   * nodes is running and neither case applies to it, this method throws an exception.
    *
    * <p>If a stopped node shared its process with other nodes, this method starts those nodes again.
    */
@@ -294,9 +295,10 @@ public final class Cluster {
   /**
    * Makes this process the supervisor, and starts the nodes without waiting until they are ready.
    *
-   * <p>If an earlier supervisor was killed, for example by a power loss, the new supervisor will
-   * itself restart all nodes that no user has stopped. In that case this method starts only the
-   * nodes whose run file the power loss has left empty, because the supervisor skips those nodes.
+   * <p>If an earlier supervisor was killed, for example by a power loss, the run files of the nodes
+   * still exist. The new supervisor will restart those nodes by itself, unless a user has stopped
+   * them. However, it skips a node whose run file the power loss has left empty. So in this case,
+   * this method starts only the nodes with an empty run file.
    *
    * @param timeout the time limit of each step
    */
@@ -418,8 +420,8 @@ public final class Cluster {
 
   /**
    * Stops nodes together and starts them again. A node that does not stop in time is killed, which
-   * loses no acknowledged change. If it were not killed, it would end after this method has given
-   * up, and nobody would start it again.
+   * loses no acknowledged change. Without the kill, this method would have to give up. The node
+   * would then finish stopping later, and nobody would start it again.
    *
    * @param progress receives a message before several nodes stop together, and for each node that
    *     is killed

@@ -58,8 +58,8 @@ public final class DetachedProcess {
 
   /** Makes the changes to the environment variables that every started process needs. */
   private static void prepare(Map<String, String> environment) {
-    // By default, the C library keeps several memory arenas for each core, which costs each JVM
-    // much memory.
+    // Limit the number of malloc arenas. By default, the C library keeps several arenas for each
+    // core, which costs each JVM much memory.
     environment.putIfAbsent("MALLOC_ARENA_MAX", "2");
     JVM_OPTION_VARIABLES.forEach(environment::remove);
   }

@@ -112,8 +112,9 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (ZipOutputStream jar = new ZipOutputStream(bytes)) {
       ZipEntry entry = new ZipEntry(JarFile.MANIFEST_NAME);
-      // With a fixed timestamp, the same list of jars always gives the same bytes. Rewriting this
-      // jar for one engine therefore does not invalidate the AOT caches of another engine.
+      // With a fixed timestamp, the same list of jars always gives the same bytes. So a training
+      // run for one engine can rewrite this jar without invalidating the AOT caches of another
+      // engine.
       entry.setTimeLocal(LocalDateTime.of(2000, 1, 1, 0, 0));
       jar.putNextEntry(entry);
       manifest.write(jar);
@@ -149,8 +150,9 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
 
   /**
    * Returns the beginning of a JVM's command line. A JDK newer than 25 is told to ignore unknown
-   * options, because it may have dropped an option that the store uses. JDK 25 supports all these
-   * options, so there the check stays on and catches a mistyped JVM option in the settings.
+   * options, because it may have dropped an option that the store uses. JDK 25 supports all options
+   * of the store, so it is left to reject unknown options. This catches a mistyped JVM option in
+   * the settings.
    *
    * @return a list that the caller can extend
    */

@@ -50,8 +50,8 @@ public final class EarlierBuild {
    * {@code sources} if that is earlier. A build rewrites this file only if the sources have
    * changed. An unpacked distribution archive has no such file.
    *
-   * <p>Returns 0 if the time is in the future, because restarting the nodes would then not clear
-   * the warning.
+   * <p>Returns 0 if the build time is in the future. Otherwise even a node that has just been
+   * restarted would look older than the build, and the user could not get rid of the warning.
    */
   private static long builtAt(Path lib) throws IOException {
     // Use ctime, because copying a directory can preserve its modification time, but not its ctime.

@@ -87,9 +87,9 @@ public final class ForeignNodes {
   }
 
   /**
-   * Returns whether the data directory identifies the store that the user means. It does not if it
-   * is the default directory and contains no store on these ports. The user then means whichever
-   * store listens on the ports, so no node is foreign.
+   * Returns whether the user means the store in this particular data directory. The result is false
+   * if the directory is the default one and contains no store with the configured ports. In that
+   * case, the user means whichever store listens on these ports, so no node is foreign.
    */
   private boolean selectsTheStore() {
     RecordedSettings recorded = ClusterFile.read(data);

@@ -33,8 +33,9 @@ final class HealPrecondition {
   private HealPrecondition() {}
 
   /**
-   * Throws an exception unless all other replicas of the node's group run. The only replica of a
-   * group always passes this check, because it is healed from the remains of its own files.
+   * Throws an exception unless all other replicas of the node's group run. If the group has only
+   * one replica, the check always passes, because that replica is healed from the remains of its
+   * own files.
    *
    * @param exitReason returns the reason why the process of a node ended, or null if it is unknown
    */

@@ -140,8 +140,8 @@ public final class NodeLauncher {
   private List<NodeProcess> launch(
       List<Node> nodes, @Nullable Path catalog, Mode mode, List<String> arguments)
       throws IOException {
-    // Put a front end first. The first node of a process controls the heap size, and only a front
-    // end can detect the load peaks for which the heap must grow.
+    // Put a front end first. When several nodes share a process, the first of them adjusts the size
+    // of the heap. Only a front end can detect the load peaks for which the heap must grow.
     List<Node> ordered =
         nodes.stream().sorted(Comparator.comparing(one -> one.role() != Role.FRONTEND)).toList();
     Node node = ordered.getFirst();

@@ -118,8 +118,8 @@ final class NodeStopper {
   }
 
   /**
-   * Called if no signal could be sent to a process. If the process is alive, it belongs to another
-   * user, and this method throws an exception.
+   * Handles a process to which no signal could be sent. Does nothing if the process has ended. If
+   * it is still alive, it must belong to another user, and this method throws an exception.
    */
   private static void requireOwnProcess(String node, ProcessHandle process) {
     if (ProcessLiveness.isAlive(process)) {
@@ -183,9 +183,9 @@ final class NodeStopper {
   }
 
   /**
-   * Returns the names of those nodes whose run file still describes the started process, or a
-   * replacement that the supervisor has started. This method leaves out the other nodes, because
-   * another user might have started them in the meantime.
+   * Returns the names of those started nodes whose run file still describes the process from this
+   * launch, or a replacement that the supervisor has started. If a run file describes any other
+   * process, another user may have started that node in the meantime, so the node is left out.
    */
   private List<String> recorded(List<NodeProcess> started) {
     return started.stream()
@@ -197,7 +197,10 @@ final class NodeStopper {
         .toList();
   }
 
-  /** Ends processes that no run file describes. */
+  /**
+   * Ends these processes directly, so that it also works for a process without a run file. Sends
+   * SIGTERM first, and SIGKILL after {@link #UNDO_TIME}.
+   */
   void end(List<NodeProcess> processes) {
     processes.forEach(node -> node.process().destroy());
     Deadline deadline = Deadline.in(UNDO_TIME);

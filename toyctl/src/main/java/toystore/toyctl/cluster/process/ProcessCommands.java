@@ -26,8 +26,9 @@ final class ProcessCommands {
   private final JvmProfile profile;
 
   /**
-   * The AOT (ahead-of-time) caches that were made for the configured engine. Replicas use them. A
-   * front end with TLS uses them too, because the caches for Ratis also contain the TLS classes.
+   * The AOT (ahead-of-time) caches that were made for the configured engine. Replicas start from
+   * these caches. A front end with TLS does so too, because the caches for the engine Ratis are
+   * trained with TLS and so contain its classes.
    */
   private final AotCaches replicaCaches;
 
@@ -98,7 +99,8 @@ final class ProcessCommands {
     command.add("--enable-native-access=ALL-UNNAMED");
     command.add("--sun-misc-unsafe-memory-access=allow");
     command.add("-XX:+ExitOnOutOfMemoryError");
-    // By default, a JVM that crashes writes its error file to the current directory.
+    // If the JVM crashes, it writes no core dump, and puts its error file beside the log files. By
+    // default, the error file would go to the current directory.
     command.add("-XX:-CreateCoredumpOnCrash");
     command.add("-XX:ErrorFile=" + NodeLog.crashPath(data, node.name()).toAbsolutePath());
     if (Files.isRegularFile(distribution.loggingConfig())) {

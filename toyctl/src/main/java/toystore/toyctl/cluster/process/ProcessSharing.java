@@ -15,8 +15,8 @@ import toystore.toyctl.cluster.datadir.RunFiles;
 /**
  * Decides which nodes share a process. With the setting {@code jvm.one-process}, the nodes of a
  * host that are started together share one process. The setting may have changed since the running
- * nodes were started, so their processes are looked up in the run files, which record the process
- * of each node.
+ * nodes were started. So to find out which running nodes share a process, this class reads their
+ * run files, which record the process of each node.
  */
 final class ProcessSharing {
   private final StoreConfig config;
@@ -45,10 +45,13 @@ final class ProcessSharing {
   }
 
   /**
-   * Returns the nodes that the supervisor starts in one process when it restarts a crashed node,
-   * including that node. With {@code jvm.one-process}, the killed nodes of a host share a process
-   * again. If the process has instead ended with a logged error, each node gets its own process, so
-   * that a node that keeps failing cannot take the others down again.
+   * Returns the nodes that the supervisor must start together in one process when it restarts a
+   * crashed node. The list includes the crashed node.
+   *
+   * <p>With {@code jvm.one-process}, a process that was killed from outside is replaced by one new
+   * process for all killed nodes of the host. If the process has instead ended with a logged error,
+   * each node gets its own process. A node that keeps failing then cannot take the other nodes down
+   * again.
    */
   List<Node> afterCrash(Node crashed) {
     return config.jvm().oneProcess() && wasKilled(crashed)

@@ -81,9 +81,9 @@ final class ReadinessWait {
       stopper.undo(started, e);
       throw e;
     }
-    // If replicas belong to another history than their group, report the longest of the warnings
-    // about them. A shorter one may have been made while one of these replicas was still starting,
-    // and may omit it.
+    // The monitor has a warning for each node that belongs to another history than its group. Each
+    // warning lists all such replicas that were known on the node's host at the time. Report the
+    // longest warning, because a shorter one may lack a replica that was still starting.
     Optional<String> otherHistory =
         nodes.stream()
             .flatMap(node -> Stream.ofNullable(monitor.otherHistory(node)))
@@ -136,7 +136,8 @@ final class ReadinessWait {
       if (!(last instanceof ProbeResult.Refused)
           || NodePorts.listens(config, node, deadline.atMost(PROBE_TIMEOUT))) {
         ProbeResult next = client.probe(node, deadline.atMost(PROBE_TIMEOUT));
-        // If the deadline cuts a request short, the result says nothing about the node.
+        // If the deadline has cut the request short, the missing answer says nothing about the
+        // node, so keep the previous result.
         last = deadline.passed() && next instanceof ProbeResult.Silent ? last : next;
       }
       if (isReady(last, process) || deadline.passed()) {
@@ -160,7 +161,8 @@ final class ReadinessWait {
         && isOwn(answer, process);
   }
 
-  // An earlier process of the node might still use the port and answer instead of the new process.
+  // Returns whether the answer comes from the process that was just started, if there is one. An
+  // earlier process of the node might still use the port and answer instead.
   private static boolean isOwn(ProbeResult.Answered answer, @Nullable NodeProcess process) {
     return process == null || answer.status().pid() == process.process().pid();
   }

@@ -49,7 +49,7 @@ final class SupervisorProcess {
 
   /**
    * Returns whether the previous supervisor of the store was killed rather than stopped. In that
-   * case the next supervisor continues its work.
+   * case, the next supervisor takes over the nodes that the killed supervisor was watching.
    *
    * @throws ToyctlException if a supervisor is running
    */

@@ -15,7 +15,7 @@ import toystore.runtime.notes.CopyNote;
 import toystore.runtime.notes.LossNote;
 
 /**
- * The state of the store's backups, combined from the records of all hosts.
+ * The state of the store's backups, combined from the backup states that all hosts have recorded.
  *
  * @param directory the path of the last good backup, or null if none is known
  * @param created the time of the newest restore point (a state that a backup can restore), in UTC
@@ -36,12 +36,13 @@ public record BackupStatus(
     List<String> following,
     List<String> losses) {
   /**
-   * Combines the records of the hosts. Returns null if there is nothing to report yet, because the
-   * store has started recently and nobody has set up backups.
+   * Combines the backup states of the hosts. Returns null if there is nothing to report yet,
+   * because the store has started recently and nobody has set up backups.
    *
-   * @param uptimeS the uptime of the longest-running node, in seconds. If no host has a record of
-   *     backups, this time decides whether a backup is overdue. The records can be missing, for
-   *     example, because the host that made the backups is lost
+   * @param uptimeS the uptime of the longest-running node, in seconds. If no host has recorded a
+   *     backup, this uptime is used instead of a backup's age to decide whether a backup is
+   *     overdue. That can also happen in a store with backups, for example if the host that made
+   *     them is lost
    */
   static @Nullable BackupStatus of(List<BackupState> hosts, long uptimeS, long nowMs) {
     BackupState best =

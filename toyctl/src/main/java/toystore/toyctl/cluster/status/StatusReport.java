@@ -25,8 +25,8 @@ import toystore.toyctl.cluster.TextTable;
  * @param supervisor the pid of the supervisor on this host, or null if no supervisor runs
  * @param jvmProfile the name of the profile (a set of JVM options) with which nodes start on this
  *     host
- * @param cluster each node's own answer, in the form in which the front end returns it for {@code
- *     GET /cluster}
+ * @param cluster the state of the nodes and groups, built from the nodes' answers to toyctl. It has
+ *     the same form as a front end's response to {@code GET /cluster}
  * @param monitoring the state of Prometheus and Grafana, if toyctl has started them on this host
  * @param warnings sentences about settings and certificates that need attention
  * @param rehearsals the current or last rehearsal (the warm-up before a sale opens) of each front
@@ -209,8 +209,8 @@ public record StatusReport(
 
   /**
    * Returns the health as text for people. If only the catalog lacks a leader, the text is "no
-   * catalog", because "no-quorum" next to the name of the order leader would look like a
-   * contradiction.
+   * catalog" instead of "no-quorum". The status line also names the leader of the order replicas,
+   * and "no-quorum" would seem to contradict that.
    */
   public String healthInWords() {
     boolean ordersHaveLeader =

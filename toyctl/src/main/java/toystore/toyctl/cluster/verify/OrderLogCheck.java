@@ -10,8 +10,8 @@ import toystore.internal.stored.order.LoggedOrder;
 import toystore.internal.text.ProductName;
 
 /**
- * Checks the orders that one replica stores (its order log): the order numbers have no gaps, and no
- * order id or hold id occurs twice. Also computes the ordered quantity of each product.
+ * Checks the orders that one replica stores: the order numbers have no gaps, and no order id or
+ * hold id occurs twice. Also computes the ordered quantity of each product.
  */
 final class OrderLogCheck implements Closeable {
   private static final int IDS_IN_MEMORY = 100_000;
@@ -43,7 +43,7 @@ final class OrderLogCheck implements Closeable {
    * Checks the next row.
    *
    * @param number the order number that the row must have
-   * @param node the node to which the log belongs
+   * @param node the name of the replica that stores the row
    */
   void check(LoggedOrder row, long number, String node) throws IOException {
     // Normalize the product name, because an older version of the store might have written it in a

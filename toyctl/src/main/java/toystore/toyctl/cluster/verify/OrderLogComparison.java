@@ -17,9 +17,9 @@ import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.nodes.RowCursor;
 
 /**
- * Compares the order log of each replica (the orders that it stores) row by row with the order log
- * of the leader. The comparison never keeps a whole order log in memory. All replicas could contain
- * the same error, so {@link OrderLogCheck} also checks the rows of the leader.
+ * Compares the orders that each replica stores, row by row, with the orders of the leader. The
+ * comparison never keeps all orders of a replica in memory. All replicas could contain the same
+ * error, so {@link OrderLogCheck} also checks the rows of the leader.
  *
  * <p>The comparison ends at a <em>fence</em> ({@link OrderFence}), an entry of the Raft log that
  * marks the same point on all replicas. Archived orders have no rows, so for them the comparison
@@ -56,7 +56,7 @@ final class OrderLogComparison {
     this.pageTimeout = pageTimeout;
   }
 
-  /** A replica whose log is being compared. */
+  /** A replica whose orders are being compared. */
   private static final class ReplicaLog {
     final Node node;
     final NodeStatus status;
@@ -64,8 +64,9 @@ final class OrderLogComparison {
     VerifyReport.Result result = VerifyReport.Result.EQUAL;
 
     /**
-     * The hash in the last compared row. Before the first row is compared, and after the comparison
-     * has ended early, this is the hash from the status of the replica.
+     * The running hash that the report shows for this replica. Normally this is the hash in the
+     * last compared row. If no row has been compared yet, or if the comparison has ended early, it
+     * is the hash that the replica reported in its status.
      */
     @Nullable String hash;
 
@@ -91,7 +92,7 @@ final class OrderLogComparison {
     return List.copyOf(findings);
   }
 
-  /** The ordered quantity of each product, computed from the log of the leader. */
+  /** Returns the ordered quantity of each product, computed from the orders of the leader. */
   Map<String, Long> ordered() {
     return rowCheck.ordered();
   }
@@ -188,7 +189,8 @@ final class OrderLogComparison {
       LoggedOrder expected = next(leader);
       progress.add(1);
       if (leader.result == VerifyReport.Result.INCOMPLETE) {
-        // Without the log of the leader, the other logs cannot be compared further.
+        // The leader's orders could not be read further, so the followers cannot be compared
+        // further either.
         followers.stream()
             .filter(ReplicaLog::isEqualSoFar)
             .forEach(log -> log.end(VerifyReport.Result.INCOMPLETE));

@@ -54,8 +54,8 @@ final class StockComparison {
    * @param before the stock that was read before the fence was appended, or null if it could not be
    *     read
    * @param after the stock that was read after the replicas were compared
-   * @param ordered the quantity of each product in the orders before the fence, or null if no order
-   *     log could be read
+   * @param ordered the quantity of each product in the orders before the fence, or null if the
+   *     orders could not be read
    */
   List<VerifyReport.Product> compare(
       Stock.@Nullable Report before, Stock.Report after, @Nullable Map<String, Long> ordered) {
@@ -88,8 +88,8 @@ final class StockComparison {
   /**
    * Compares all pools of the catalog, and all pools that occur in the journal.
    *
-   * @param journalRead whether all journal records that the last stock report reflects could be
-   *     read
+   * @param journalRead whether the journal could be read up to the last record that the catalog had
+   *     applied at its last stock report
    */
   List<VerifyReport.Product> comparePools(
       Stock.@Nullable Report before, Stock.Report after, boolean journalRead) {
@@ -143,13 +143,14 @@ final class StockComparison {
   }
 
   /**
-   * Compares the stock of one product with its orders. Units that were ordered through journal
-   * records must match each stock report exactly.
+   * Compares the stock of one product with its orders. Some orders, such as those of checkouts, are
+   * made by a journal record. For their units, each stock report must match the journal exactly.
    *
-   * <p>Direct purchases have no journal record, so only bounds can be checked for them. Each unit
-   * that the first stock report counts as sold must be in an order before the fence. The last stock
-   * report must count each unit of such an order as sold, or as held if the catalog has not learned
-   * of the order yet.
+   * <p>Direct purchases have no journal record, so only a lower and an upper bound can be checked
+   * for them. The orders before the fence must contain at least the purchased units that the first
+   * stock report counts as sold. They must contain at most the purchased units that the last stock
+   * report counts as sold, plus its held units. Held units count because the catalog may not have
+   * learned of an order yet.
    */
   private VerifyReport.Product compare(
       @Nullable Stock before, Stock after, @Nullable Long ordered) {
@@ -185,8 +186,9 @@ final class StockComparison {
   }
 
   /**
-   * Returns the number of units that the stock attributes to direct purchases, which have no
-   * journal record. The number includes purchased units that were returned later.
+   * Returns how many units were sold by direct purchases, according to a stock report. These
+   * purchases have no journal record, so the number is the part of the catalog's sold units that
+   * the journal does not explain. It includes purchased units that were returned later.
    */
   private static long purchased(Stock stock, Map<String, JournalChain.Units> journal) {
     return stock.sold() - units(journal, stock).ordered() + units(journal, stock).returned();

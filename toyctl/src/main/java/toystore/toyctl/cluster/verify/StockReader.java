@@ -69,9 +69,9 @@ public final class StockReader {
   }
 
   /**
-   * Waits until no hold (reservation of stock) is open, and returns the stock. Stops waiting if the
-   * deadline passes, or if the sum of held, reserved and sold units increases, because clients are
-   * then still buying.
+   * Waits until no hold is open, and returns the stock. A hold is units that the catalog sets aside
+   * while a request is decided. Stops waiting if the deadline passes. Also stops if the sum of
+   * held, reserved and sold units increases, because clients are then still buying.
    *
    * @param records the number of journal records that the catalog must have applied to the stock
    * @return the stock, or null if no catalog leader answered before the deadline

@@ -38,8 +38,8 @@ public final class Verifier {
   /**
    * Creates a verifier for one run.
    *
-   * @param timeout the time limit of each step, for example reading one page of orders or waiting
-   *     until no hold (reservation of stock) is open
+   * @param timeout the time limit of each step, for example reading one page of orders, or waiting
+   *     until the catalog has no open hold (units set aside for an undecided request)
    */
   public Verifier(StoreConfig config, NodeClient client, Duration timeout) {
     this.config = config;
@@ -53,8 +53,9 @@ public final class Verifier {
   }
 
   /**
-   * Returns whether a hold was still open when the time limit ended the wait. This is not reported
-   * as a problem, because the stock can be correct while holds are open.
+   * Returns whether the verifier gave up waiting for the catalog's open holds to end, because the
+   * time limit passed. This is not reported as a problem, because the stock can be correct while
+   * holds are open.
    */
   public boolean stoppedWaiting() {
     return stoppedWaiting;
@@ -99,9 +100,10 @@ public final class Verifier {
     var atFirst = journals.upTo(before == null ? 0 : before.records(), comparable.keySet());
     var atFence = journals.upTo(fence.records(), comparable.keySet());
     if (after != null && after.records() > fence.records()) {
-      // The catalog has applied journal records that come after the fence. It may have read them
-      // from a new order leader, so the replica whose journal is read here may not have them yet.
-      // Append a second fence, and wait until that replica has applied it.
+      // The catalog has applied journal records that come after the fence, so the comparison needs
+      // these records too. It reads the journal from the replica "first", which may not have them
+      // yet, because the catalog may have got them from a new order leader. So append a second
+      // fence, and wait until "first" has applied it.
       Deadline later = Deadline.in(timeout);
       logRead &=
           OrderFence.append(config, client, timeout, later)
@@ -126,7 +128,7 @@ public final class Verifier {
         after == null ? List.of() : products.comparePools(before, after, logRead);
     findings.addAll(products.findings());
 
-    // This step comes last, because a node halts when it finds damage.
+    // The checksums are checked last, because a node halts when it finds damage.
     List<Node> checked = new ArrayList<>(comparable.keySet());
     checked.addAll(config.nodes(Role.CATALOG));
     ChecksumCheck checksums = new ChecksumCheck(client, checked, timeout);
