@@ -136,11 +136,14 @@ record Calls(
   <T> T buy(String path, Object body, @Nullable String proof, String key, Decode<T> content)
       throws InterruptedException {
     HeaderText.requireKey(key);
-    Transport.Attempt<T> request = attempt(path, body, proof, key, content);
+    byte[] json = ApiJson.write(required(body));
+    Map<String, String> headers = headers(proof);
     AtomicBoolean lost = new AtomicBoolean();
     StoreResult<T> result =
         repeated(limit -> {
-          StoreResult<T> attempt = request.within(limit);
+          StoreResult<T> attempt =
+              transport.attempt(
+                  frontEnd -> http().buy(frontEnd + path, json, key, headers, limit), content);
           if (attempt instanceof StoreResult.Unanswered<T> unanswered && !unanswered.unsent()) {
             lost.set(true);
           }

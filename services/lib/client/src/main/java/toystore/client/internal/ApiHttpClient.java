@@ -178,6 +178,17 @@ public final class ApiHttpClient implements AutoCloseable {
   public Response post(
       String url, byte[] json, @Nullable String key, Map<String, String> headers, Duration limit)
       throws IOException, InterruptedException {
+    return post(url, json, key, headers, limit, RequestCopy.WRITE);
+  }
+
+  private Response post(
+      String url,
+      byte[] json,
+      @Nullable String key,
+      Map<String, String> headers,
+      Duration limit,
+      RequestCopy copy)
+      throws IOException, InterruptedException {
     HttpRequest.Builder request =
         request(url, headers)
             .POST(HttpRequest.BodyPublishers.ofByteArray(json))
@@ -185,7 +196,14 @@ public final class ApiHttpClient implements AutoCloseable {
     if (key != null) {
       request.header("Idempotency-Key", HeaderText.exact("an Idempotency-Key", key));
     }
-    return send(request, limit, false, expectsDrops ? RequestCopy.ofPost(url, json) : null);
+    return send(request, limit, false, expectsDrops ? copy : null);
+  }
+
+  /** Sends a POST request that places orders; see {@link RequestCopy#PURCHASE}. */
+  public Response buy(
+      String url, byte[] json, @Nullable String key, Map<String, String> headers, Duration limit)
+      throws IOException, InterruptedException {
+    return post(url, json, key, headers, limit, RequestCopy.PURCHASE);
   }
 
   private static HttpRequest.Builder request(String url, Map<String, String> headers) {

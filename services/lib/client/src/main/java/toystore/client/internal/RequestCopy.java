@@ -1,6 +1,5 @@
 package toystore.client.internal;
 
-import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -41,13 +40,6 @@ enum RequestCopy {
 
   RequestCopy(Duration patience) {
     this.patience = patience;
-  }
-
-  static RequestCopy ofPost(String url, byte[] json) throws IOException {
-    boolean buys =
-        url.endsWith("/orders")
-            || (url.endsWith("/checkouts") && ApiJson.tree(json).path("confirm").asBoolean(false));
-    return buys ? PURCHASE : WRITE;
   }
 
   /**

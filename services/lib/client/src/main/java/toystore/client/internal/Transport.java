@@ -234,8 +234,7 @@ public final class Transport {
       byte[] body, @Nullable String key, Map<String, String> headers, Duration limit)
       throws InterruptedException {
     return attempt(
-        frontEnd -> http.post(frontEnd + "/orders", body, key, headers, limit),
-        Transport::purchase);
+        frontEnd -> http.buy(frontEnd + "/orders", body, key, headers, limit), Transport::purchase);
   }
 
   /** Reads the answer to a purchase. */

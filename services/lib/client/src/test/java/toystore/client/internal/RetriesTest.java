@@ -24,6 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import toystore.client.StoreException;
 import toystore.client.ToyStore;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.ExchangeRequest;
 import toystore.protocol.api.SalesQuery;
 
 /** The client behind firewalls and proxies. */
@@ -32,6 +34,8 @@ class RetriesTest {
   private static final Duration LIMIT = Duration.ofSeconds(30);
   private static final String PLACED = "{\"data\":{\"order_number\":7}}";
   private static final int KEPT = 30;
+  private static final ExchangeRequest ONE_TICKET =
+      ExchangeRequest.of(List.of(1), new Basket.Line("T", 1));
 
   @AutoClose private final TestFrontEnds frontEnds = new TestFrontEnds();
 
@@ -78,6 +82,7 @@ class RetriesTest {
     "purchase, 30, 8000:200 0:503, done",
     "purchase, 30, 8000:409 3000:200, done",
     "purchase, 11, 8000:409 99000:200, UndecidedPurchaseException",
+    "exchange, 11, 8000:409 99000:200, UndecidedPurchaseException",
     "read, 10, 5000:200 99000:200, done",
     "read, 3600, 9999000:200 0:400, StoreException"
   })
@@ -96,14 +101,21 @@ class RetriesTest {
     try (ToyStore store = new ToyStore(List.of(address), Duration.ofSeconds(seconds))) {
       assertThat(store.sales().pools()).isEmpty();
       boolean isRead = call.equals("read");
-      Throwable thrown =
-          catchThrowable(isRead ? store.sales()::pools : () -> store.buy("T", 1, "k"));
+      Throwable thrown = catchThrowable(() -> call(store, call));
 
       assertThat(thrown == null ? "done" : thrown.getClass().getSimpleName()).isEqualTo(expected);
       assertThat(frontEnds.keys.subList(1, frontEnds.keys.size()))
           .hasSize(steps.size() - 1)
           .containsOnly(isRead ? "null" : "k");
     }
+  }
+
+  private static Object call(ToyStore store, String call) throws InterruptedException {
+    return switch (call) {
+      case "read" -> store.sales().pools();
+      case "purchase" -> store.buy("T", 1, "k");
+      default -> store.sales().tickets().exchange(0, null, ONE_TICKET, "k");
+    };
   }
 
   @ParameterizedTest
