@@ -10,7 +10,7 @@ import toystore.client.ToyStore;
 
 /**
  * Gives tests a real store: a front end, a catalog and three order replicas, each in a process of
- * its own. The store has free ports, a temporary directory, and no products.
+ * its own. The store uses free ports and a temporary directory, and starts without products.
  *
  * {@snippet lang=java :
  * class ShopTest {
@@ -24,17 +24,18 @@ import toystore.client.ToyStore;
  * }
  *
  * <p>The store starts when it is first needed, which takes some seconds. After each test, the
- * extension starts the nodes that the test has killed. The store stops at the latest with the JVM
- * of the tests, also if that is killed, and its directory is then deleted.
+ * extension restarts the nodes that the test has killed. The store stops no later than when the JVM
+ * of the tests ends, even if that JVM is killed. The store's directory is then deleted.
  *
- * <p>The extension needs bash and tar, so on Windows it runs in WSL. A method throws an {@link
- * IllegalStateException} with the reason if the store does not start.
+ * <p>The extension needs bash and tar, so on Windows it runs in WSL. If the store does not start,
+ * the method that needed the store throws an {@link IllegalStateException} with the reason.
  */
 public final class ToyStoreExtension
     implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
   /**
-   * The shared store. It runs until the JVM exits, and not only until JUnit has finished a run. The
-   * reason is that a test framework can keep the application under test running beyond that run.
+   * The extension whose store all test classes share. This store keeps running until the JVM exits,
+   * even after JUnit has finished its tests. The reason is that a test framework can keep the
+   * application under test running after the tests, and that application may still use the store.
    */
   private static final ToyStoreExtension SHARED = new ToyStoreExtension();
 

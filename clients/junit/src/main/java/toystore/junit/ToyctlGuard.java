@@ -33,7 +33,7 @@ final class ToyctlGuard implements AutoCloseable {
 
     /**
      * Returns a string field of the JSON output, and throws if the field is missing. Ignores the
-     * exit code, because a mere warning also changes it.
+     * exit code, because toyctl can exit with a nonzero code even if it only has a warning.
      */
     String text(String field) {
       JsonNode value = JsonMapper.shared().readTree(output).path(field);

@@ -8,8 +8,9 @@ import static toystore.settings.ConfigException.require;
  */
 public record BatchSettings(int maxSize, int maxQueued) {
   /**
-   * The largest allowed value of {@code maxSize}. A message between nodes has room for 2,000
-   * requests even if each request has the maximum length of 300 bytes.
+   * The largest allowed value of {@code maxSize}, the number of requests in one batch. A batch must
+   * fit into one message between nodes. A message has room for 2,000 requests even if each request
+   * has the maximum length of 300 bytes.
    */
   private static final int LARGEST_SIZE = 2_000;
 

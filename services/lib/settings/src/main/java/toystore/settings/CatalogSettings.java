@@ -5,8 +5,9 @@ import static toystore.settings.ConfigException.require;
 import java.time.Duration;
 
 /**
- * The settings in the section {@code catalog}: the number of catalog replicas, restocking, and how
- * long the catalog keeps holds (reservations of stock).
+ * The settings in the section {@code catalog}: the number of catalog replicas, the automatic
+ * refills of sold-out products, and how long the catalog keeps holds. A hold sets units aside while
+ * the store decides a request.
  */
 public record CatalogSettings(
     int replicas,
@@ -18,8 +19,9 @@ public record CatalogSettings(
     int productMetrics,
     Duration rehearseBefore) {
   /**
-   * The largest allowed value of {@code productMetrics}. With metrics for this number of products,
-   * Prometheus needs a few tenths of a second to read the metrics.
+   * The largest allowed value of {@code productMetrics}, which limits the number of products that
+   * get their own metrics. With this many products, a Prometheus scrape takes a few tenths of a
+   * second.
    */
   private static final int MAX_PRODUCT_METRICS = 10_000;
 

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 /** Parses the durations of all settings and options, such as 250ms, 1.5s, 5m, 12h and 1d. */
 public final class Durations {
   /**
-   * The syntax of a duration. Only seconds may have a fraction. Such a value is limited to six
-   * digits before the point and three after it, so that {@link #text} can write it as milliseconds
-   * within the limit of nine digits.
+   * The syntax of a duration: a number of at most nine digits, and a unit. Only a number of seconds
+   * may have a fraction, with at most six digits before the point and three after it. {@link #text}
+   * formats such a duration in milliseconds, and the result must again fit into nine digits.
    */
   private static final Pattern FORM =
       Pattern.compile("(\\d{1,9}|\\d{1,6}\\.\\d{1,3}(?=s))(ms|s|m|h|d)");

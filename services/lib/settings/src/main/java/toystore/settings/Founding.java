@@ -17,13 +17,15 @@ import toystore.internal.codec.Json;
  * agrees on one of the proposed ids (docs/internals/design/node.md). That id becomes the id of the
  * Raft group and the name of the Raft log's directory.
  *
- * <p>{@code toyctl recover} gives the group a new id, but continues the same history. It therefore
- * leaves this record unchanged.
+ * <p>{@code toyctl recover} gives the Raft group a new id, but continues the same history. It
+ * therefore leaves this record unchanged, so that {@code id} then differs from the id of the Raft
+ * group.
  *
  * @param moment identifies the restore point from which the replica was restored; empty in a new
  *     store
  * @param id the id that this replica proposes, or the agreed id once the group has agreed
- * @param founders the ids that the agreeing replicas had proposed; empty until the group has agreed
+ * @param founders the ids that were originally proposed by the replicas that then agreed on {@code
+ *     id}; empty until the group has agreed
  */
 public record Founding(String moment, UUID id, List<UUID> founders) {
   /**
@@ -61,10 +63,12 @@ public record Founding(String moment, UUID id, List<UUID> founders) {
   }
 
   /**
-   * Returns whether the data of a replica with this record are a prefix of the given history. That
-   * is the case if the replica belongs to that history. If the replica has not joined a group yet,
-   * it is the case if the replica is new, or was restored from the restore point at which that
-   * history began.
+   * Returns whether this replica's data are a prefix of the given history, so that the replica can
+   * take part in that history.
+   *
+   * <p>If this replica's group has already agreed on an id, that id must be the id of the given
+   * history. Otherwise the replica must either be new, or have been restored from the restore point
+   * at which the given history began.
    */
   public boolean isPrefixOf(Founding history) {
     return agreed() ? id.equals(history.id) : !restored() || moment.equals(history.moment);
@@ -78,8 +82,8 @@ public record Founding(String moment, UUID id, List<UUID> founders) {
     try {
       return Json.fromJson(BoundedInput.NOTE.bytes(node.resolve(FILE)), Founding.class);
     } catch (IOException _) {
-      // Continuing without the record is safe, because Raft ignores members with another group id,
-      // and so with another history.
+      // It is safe to start without knowing the history. Replicas of different histories have
+      // different Raft group ids, and Raft ignores members with another group id.
       return UNKNOWN;
     }
   }

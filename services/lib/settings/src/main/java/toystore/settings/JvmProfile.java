@@ -18,15 +18,18 @@ import java.util.regex.Pattern;
  */
 public final class JvmProfile {
   /**
-   * The system property that tells a front end how many bytes of the heap are meant for it, if
-   * several nodes share one process.
+   * The name of the system property that holds the front end's part of the heap, in bytes. The
+   * property is set only if several nodes share one process.
    */
   public static final String FRONT_END_HEAP = "toyctl.front-end-heap";
 
   private static final String SMALL = "small";
   private static final String STANDARD = "standard";
 
-  /** A machine with fewer cores than this number gets the profile {@code small}. */
+  /**
+   * The smallest number of cores for which the profile {@code standard} is chosen automatically. A
+   * machine with fewer cores gets the profile {@code small}.
+   */
   private static final int STANDARD_CORES = 4;
 
   private static final Pattern BLANKS = Pattern.compile("\\s+");

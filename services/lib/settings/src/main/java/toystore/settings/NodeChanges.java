@@ -20,21 +20,24 @@ import toystore.settings.Topology.Node;
  * override the list of nodes in the settings, so that no settings file has to be edited. Each host
  * keeps the changes in {@code nodes.json}.
  *
- * <p>The lists only grow, and the name of a removed node is never used again. So hosts can merge
- * their lists in any order, and an outdated host cannot undo a change. The lists only say where
- * nodes run. The Raft log of a group decides which replicas count for a majority.
+ * <p>The three lists of this record only grow, and the name of a removed node is never used again.
+ * So hosts can merge their lists in any order, and an outdated host cannot undo a change. The lists
+ * only say where nodes run. Which replicas may vote in a group is decided separately, by the
+ * group's Raft log.
  *
  * <p>A replica is listed as added before it can vote, and as removed only after its removal is
- * committed. So the resulting list of nodes always includes every member of a group.
+ * committed. So the store's list of nodes, with these changes applied, always includes every member
+ * of a group.
  *
- * <p>{@code toyctl} sends a change to each replica that answers. In addition, each node polls a
- * replica on another host every 2 s. A node that learns of its own removal stops.
+ * <p>{@code toyctl} sends each change to all replicas that it can reach. In addition, each node
+ * fetches the changes from a replica on another host every 2 s. A node that learns of its own
+ * removal stops.
  *
  * <p>A node is <em>lost</em> if {@code toyctl recover} has removed it by force, in order to
- * continue the store on the last remaining host. The old groups never agreed to that removal, so
- * lost nodes may still act as if they were the store. If the store uses certificates, the other
- * nodes reject messages from lost nodes. Before a front end begins to serve, it asks the other
- * hosts once whether it is lost itself.
+ * continue the store on the last remaining host. The old Raft groups never agreed to that removal,
+ * so lost nodes that come back may still act as if they were the store. If the store uses
+ * certificates, the other nodes reject messages from lost nodes. Before a front end begins to
+ * serve, it asks the other hosts once whether they list it as lost.
  *
  * @param added the added nodes, including those that were removed later
  * @param lost the names of the lost nodes, which are also listed in {@code removed}
@@ -109,8 +112,8 @@ public record NodeChanges(
   }
 
   /**
-   * Returns the given nodes, plus the nodes that the store had at its first start and that were
-   * removed later.
+   * Returns the given nodes, plus those of the store's original nodes that have been removed. An
+   * original node is a node that the store had at its first start.
    */
   List<Node> withFirstNodes(List<Node> listed) {
     List<Node> nodes = new ArrayList<>(listed);

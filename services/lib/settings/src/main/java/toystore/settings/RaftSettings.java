@@ -24,8 +24,8 @@ public record RaftSettings(
     require(segmentBytes >= 1 << 20, "raft.segment-bytes must be at least 1048576");
     require(snapshotEntries > 0, "raft.snapshot-entries must be at least 1");
     require(preserveEntries >= 0, "raft.preserve-entries must not be negative");
-    // Ratis preallocates up to 1 MiB for a new segment file. The limit must be larger, so that one
-    // empty segment does not reach it.
+    // Ratis preallocates up to 1 MiB for a new segment file of the Raft log. maxLogBytes must be
+    // larger than that, or a single empty segment would already reach the limit.
     require(maxLogBytes >= 2 << 20, "raft.max-log-bytes must be at least 2097152");
   }
 }

@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Creates records from parsed settings. Each record component takes its value from the YAML key
  * that is the component's name in kebab case. If a YAML key is unknown, or a value is missing or
- * invalid, the message of the {@link ConfigException} contains the key.
+ * invalid, this class throws a {@link ConfigException} whose message contains the YAML key.
  *
- * <p>No library is used for this, because every process of the store reads its settings first.
- * Jackson or Helidon Config would make a short command about 20% slower. Helidon Config also
- * accepts unknown keys.
+ * <p>This class uses no binding library, because every process of the store reads its settings at
+ * startup, and Jackson or Helidon Config would make a short command about 20% slower. Helidon
+ * Config would also silently accept unknown YAML keys.
  */
 final class RecordBinder {
   private static final Pattern NUMBER = Pattern.compile("[-+]?(0|[1-9][0-9_]*|0x[0-9a-fA-F_]+)");
@@ -185,7 +185,7 @@ final class RecordBinder {
   }
 
   /**
-   * Converts the name of a record component to a key: {@code maxBodyBytes} becomes {@code
+   * Converts the name of a record component to its YAML key: {@code maxBodyBytes} becomes {@code
    * max-body-bytes}.
    */
   private static String kebab(String name) {

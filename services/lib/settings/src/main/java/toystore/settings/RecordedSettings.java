@@ -100,10 +100,11 @@ public record RecordedSettings(
   }
 
   /**
-   * Returns the given settings with their list of replicas corrected to match the recorded
-   * replicas. The two can differ: a settings file lists a new replica before {@code toyctl member
-   * add} has added it, and lists a removed replica until somebody deletes its line. A replica that
-   * is in both lists keeps its address from the given settings.
+   * Returns {@code config} with its list of replicas corrected to match the recorded replicas.
+   *
+   * <p>The two lists can differ. A settings file may already list a new replica that {@code toyctl
+   * member add} has not added yet. It also still lists a removed replica until somebody deletes
+   * that line. A replica that is in both lists keeps its address from {@code config}.
    */
   public StoreConfig withRecordedReplicas(StoreConfig config) {
     if (nodes.isEmpty() || !cluster.equals(config.cluster())) {

@@ -22,9 +22,10 @@ import toystore.protocol.api.PoolUse;
  * {@code toyctl heal} start a process for each stopped replica, and exchange data with these
  * processes through the files.
  *
- * <p>A recovery turns one replica of each group into the only member of a new group. The file
- * {@code plan.json} exists while that is in progress. Some Raft logs may then belong to the old
- * groups and some to the new ones, so no node starts while the file exists.
+ * <p>A recovery takes one order replica and one catalog replica, and makes each of them the only
+ * member of a new Raft group. The file {@code plan.json} exists while the recovery is in progress.
+ * Some Raft logs may then belong to the old groups and some to the new groups, so no node starts
+ * while that file exists.
  */
 public record RecoveryFiles(Path data) {
 
@@ -36,15 +37,15 @@ public record RecoveryFiles(Path data) {
     /** Reports the last Raft log entry of the replica as an {@link End}, and changes nothing. */
     INSPECT,
     /**
-     * Checks that the replica could continue as the only member of a group. If a backup is given,
-     * also checks that the replica's H2 file is intact and contains all rows of that backup. Moves
-     * no file.
+     * Checks that the replica could continue as the only member of a group. If toyctl passes a
+     * backup with {@code --backup}, checks that the replica's H2 file is intact and contains all
+     * rows of that backup. This task moves no file.
      */
     CHECK,
 
     /**
-     * Builds a new H2 file from the given backup and the replica's own files. If that fails, it
-     * moves no file.
+     * Builds a new H2 file from the replica's own files and from the backup that toyctl passes with
+     * {@code --backup}. If the build fails, the replica's files stay where they are.
      */
     REBUILD,
     /**
@@ -53,8 +54,8 @@ public record RecoveryFiles(Path data) {
      */
     COPY,
     /**
-     * Makes the replica itself the only member of a new group. The recovery is recorded as a
-     * restore, so that clients learn that recent changes may be lost.
+     * Makes the replica itself, instead of a copy, the only member of a new group. The journal
+     * records this recovery as a restore, so that clients learn that recent changes may be lost.
      */
     STORE
   }
@@ -71,13 +72,14 @@ public record RecoveryFiles(Path data) {
         Comparator.comparingLong(End::term).thenComparingLong(End::index);
 
     /**
-     * Returns a Raft log index up to which the entries of these stopped replicas are final, which
-     * means that no later leader can replace them. An entry is final if any replica has applied it.
-     * An entry is also final if a majority has it and no member has an entry of a later term
-     * (figure 8 of the Raft paper).
+     * Returns a Raft log index up to which all entries are final, which means that no later leader
+     * can replace them. The index is computed from the last entries of a group's stopped replicas.
      *
-     * @param wholeGroup whether {@code ends} contains the last entry of every member. The majority
-     *     rule is used only if it does
+     * <p>An entry is final if any replica has applied it. An entry is also final if a majority has
+     * it and no member has an entry of a later term (figure 8 of the Raft paper).
+     *
+     * @param wholeGroup whether {@code ends} contains the last entry of every member. If it is
+     *     false, only applied entries are treated as final
      */
     public static long committedIndex(Collection<End> ends, boolean wholeGroup) {
       long applied = ends.stream().mapToLong(End::applied).max().orElse(0);
@@ -93,12 +95,13 @@ public record RecoveryFiles(Path data) {
   }
 
   /**
-   * The sales that the order replica has recorded. The catalog corrects its stock to match them.
+   * A summary of all sales that the recovered order replica has recorded. The recovered catalog
+   * corrects its stock to match this summary.
    *
    * @param records the number of records in the journal
    * @param lastOrderMs when the newest order was placed, or 0 if there is no order
-   * @param uses for each product, the pools from which its newest sale in the journal took units. A
-   *     product is absent if that sale used no pool
+   * @param uses maps each product to the pools from which the product's newest sale or reservation
+   *     in the journal took units. A product is absent if that sale or reservation used no pool
    * @param marks the call-off state of each pool that was ever called off
    */
   public record Sales(
@@ -114,22 +117,24 @@ public record RecoveryFiles(Path data) {
    * The call-off state of a pool, according to the journal.
    *
    * @param number the number of the journal record that has set this state
-   * @param state the state of the call-off, or null if the pool was reopened afterwards. The
-   *     journal shows a reopening by a record that takes units from the pool
+   * @param state the state of the call-off, or null if the pool was reopened afterwards. The pool
+   *     is known to be reopened if a journal record takes units from it after the call-off has
+   *     finished
    */
   public record Mark(long number, @Nullable CallOffState state, long wallMs) {}
 
   /**
-   * The pools from which one sale of a product took units, and the number of that sale's journal
-   * record.
+   * The pools from which one sale or reservation of a product took units.
+   *
+   * @param number the number of the journal record of that sale or reservation
    */
   public record Uses(long number, List<PoolUse> pools) {}
 
   /**
    * The numbers of sold and of reserved units of one product or pool.
    *
-   * @param priceCents the price in the product's newest order. The catalog uses it to recreate a
-   *     product that it has lost
+   * @param priceCents the unit price in the product's newest order. If the product is missing from
+   *     the recovered catalog, the catalog recreates it with this price
    */
   public record Units(long sold, long reserved, long priceCents) {
     public static final Units NONE = new Units(0, 0, 0);
@@ -153,8 +158,9 @@ public record RecoveryFiles(Path data) {
   }
 
   /**
-   * Returns whether the unfinished recovery is a {@code toyctl heal}. Unlike the plan of {@code
-   * toyctl recover}, its plan removes no nodes.
+   * Returns whether there is an unfinished recovery that {@code toyctl heal} has begun. The plan
+   * shows which command has begun a recovery: {@code toyctl recover} removes nodes from the store,
+   * and a heal removes no node.
    */
   public boolean isHeal() {
     try {

@@ -110,11 +110,11 @@ public final class RememberedSettings {
 
   /**
    * Reads the settings of this process from the given settings file, or from the remembered file if
-   * none is given. The values in {@code cluster.json} ({@code recorded}) override the remembered
-   * file. The reason is that commands which change the members or the engine of a store do not
-   * update its settings file.
+   * no file is given. The values in {@code recorded} override the remembered file, because the
+   * commands that change the members or the engine of a store do not update its settings file.
    *
    * @param given the file of the option {@code --config}, or null
+   * @param recorded the settings that {@code cluster.json} in the data directory records, or null
    * @throws ConfigException if the file is missing or a setting is invalid
    */
   public static StoreConfig load(

@@ -87,10 +87,13 @@ public final class SavedSettings {
   }
 
   /**
-   * Returns the settings of the file {@code saved} that would revert to their defaults if the file
-   * {@code given} were used instead. These are the settings that neither {@code given} nor the
-   * environment of this process sets. The result leaves out nodes and ports. It also leaves out the
-   * zone and the currency, for which a restore has separate rules.
+   * Returns the settings that a restore would lose if it used the user's settings file {@code
+   * given} instead of the backup's settings file {@code saved}. These settings have a non-default
+   * value in {@code saved}, and neither {@code given} nor the environment of this process sets
+   * them.
+   *
+   * <p>The result leaves out nodes and ports. It also leaves out the zone and the currency, for
+   * which a restore has separate rules.
    */
   public static Map<String, String> omittedBy(Path given, Path saved) {
     Map<String, String> alone = values(StoreConfig.load(given));

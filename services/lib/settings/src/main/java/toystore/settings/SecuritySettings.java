@@ -62,8 +62,8 @@ public record SecuritySettings(
 
   /**
    * Returns whether front ends open Unix sockets for a reverse proxy. A store without certificates
-   * never opens them. It checks no permissions, so every visitor who came through the proxy would
-   * have the rights of an operator.
+   * never opens these sockets. Such a store checks no permissions, so every visitor who came
+   * through the proxy would have the rights of an operator.
    */
   public boolean hasProxySockets() {
     return encrypted() && !proxySockets.isEmpty();

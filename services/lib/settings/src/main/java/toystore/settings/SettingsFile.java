@@ -2,7 +2,7 @@ package toystore.settings;
 
 import java.util.List;
 
-/** The content of {@code toystore.yaml}, with one record component for each top-level key. */
+/** The content of {@code toystore.yaml}, with one record component for each top-level YAML key. */
 record SettingsFile(
     String cluster,
     int portBase,

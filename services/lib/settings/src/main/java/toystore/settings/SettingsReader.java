@@ -32,8 +32,8 @@ final class SettingsReader {
    * user. An entry is never deleted from this map, because old backups and data directories can
    * still contain the setting.
    *
-   * <p>An obsolete setting causes a warning instead of an error. One more reason for this is that
-   * nodes of two releases share one settings file during an upgrade.
+   * <p>An obsolete setting causes a warning instead of an error. This also matters during an
+   * upgrade, when nodes of the old and the new release share one settings file.
    */
   private static final Map<String, String> OBSOLETE =
       Map.of(
@@ -44,10 +44,12 @@ final class SettingsReader {
 
   /**
    * Matches, in the form NAME=VALUE, the environment variables that Kubernetes and Docker links
-   * generate for a service whose name begins with "toystore". They have the same prefix as the
-   * store's own variables, but must be ignored. A variable that ends in {@code _PORT} matches only
-   * if its value is a URL such as {@code tcp://...}. With a plain number, it is a user's mistake
-   * and is reported as an unknown setting.
+   * generate for a service whose name begins with "toystore". These variables have the same prefix
+   * as the store's own variables, but must be ignored.
+   *
+   * <p>A variable that ends in {@code _PORT} matches only if its value is a URL such as {@code
+   * tcp://...}. If the value is a plain number, a user has probably tried to set a port, and the
+   * variable is reported as an unknown setting.
    */
   private static final Pattern CONTAINER_VARIABLE =
       Pattern.compile(
@@ -127,7 +129,7 @@ final class SettingsReader {
       Object shipped = known.getOrDefault(name, Map.of());
       if (shipped instanceof Map) {
         if (value == null) {
-          // The section is empty, or all its keys are commented out.
+          // The section is empty, or all its settings are commented out.
           return;
         }
         Map<String, @Nullable Object> inner = RecordBinder.keys(shipped, key);

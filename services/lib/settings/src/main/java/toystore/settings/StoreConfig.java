@@ -83,9 +83,9 @@ public record StoreConfig(
   }
 
   /**
-   * Returns the smallest unit of a currency in the store's cents, which are hundredths of the main
-   * unit. The result is 100 for a currency without fractions, such as the yen, and otherwise 1, as
-   * for the euro.
+   * Returns the smallest amount that can be paid in a currency, in cents. The store counts all
+   * money in cents, which are hundredths of the currency's main unit. So the result is 100 for a
+   * currency without fractions, such as the yen, and 1 for any other currency, such as the euro.
    *
    * @param currency a value of the setting {@code currency}
    */
@@ -157,7 +157,10 @@ public record StoreConfig(
     return scheme() + node.address(observePort(node));
   }
 
-  /** Returns the same settings with another port base. */
+  /**
+   * Returns the same settings with another port base, which is the number from which the ports of
+   * all nodes are derived.
+   */
   public StoreConfig withPortBase(int portBase) {
     return with(new Topology(portBase, nodes(), topology.changes()), frontends, catalog);
   }

@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record Topology(int portBase, List<Node> nodes, NodeChanges changes) {
   /**
-   * The error message for a command that would create a topology for which {@link
-   * #hasCatalogOnOneOfSeveralHosts} is true. A store that already has such a topology may keep it.
+   * The error message with which commands refuse to put all catalog replicas on one host while
+   * order replicas run on other hosts (see {@link #hasCatalogOnOneOfSeveralHosts}). A store that
+   * already has this layout may keep it.
    */
   public static final String NEEDS_CATALOGS =
       "a store on several hosts needs catalog replicas on several hosts, because it would sell from old stock if their only host missed a restore";
@@ -36,8 +37,9 @@ public record Topology(int portBase, List<Node> nodes, NodeChanges changes) {
   private static final int OBSERVE_OFFSET = 200;
 
   /**
-   * The difference between the port offset and the id of a new node. For example, catalog-2 has
-   * port offset 7, frontend-2 has port offset 12, and order-4 has port offset 34.
+   * The number, for each role, that is added to the id of a new node to get the node's port offset.
+   * For example, catalog-2 has port offset 7, frontend-2 has port offset 12, and order-4 has port
+   * offset 34.
    */
   private static final Map<Role, Integer> ADDED_OFFSETS =
       Map.of(Role.CATALOG, 5, Role.FRONTEND, 10, Role.ORDER, 30);
@@ -99,19 +101,19 @@ public record Topology(int portBase, List<Node> nodes, NodeChanges changes) {
   }
 
   /**
-   * Adds nodes to the listed nodes until there are enough catalog replicas and front ends. An added
-   * node is on the host of the first listed node with the same role. Added nodes get the lowest ids
-   * from 2 upward for which neither the id nor the resulting name, such as {@code catalog-2}, is in
-   * use.
+   * Returns the listed nodes plus as many default nodes as are needed to reach the given numbers of
+   * catalog replicas and front ends. A default node runs on the host of the first listed node with
+   * the same role. It gets the lowest unused id from 2 upward whose default name, such as {@code
+   * catalog-2}, is unused too.
    */
   static List<Node> complete(
       List<Node> listed, int catalogReplicas, int frontends, NodeChanges changes) {
     require(
         frontends >= 1 && frontends <= MAX_FRONTENDS,
         "frontends must be from 1 to " + MAX_FRONTENDS);
-    // The setting catalog.replicas is the number of catalog replicas at the first start. So count
-    // the replicas that were removed since then too. Otherwise each removed replica would be
-    // replaced by a new one.
+    // The setting catalog.replicas is the number of catalog replicas at the first start. So include
+    // the replicas that were removed since then when comparing with that number. Otherwise
+    // addMissing would add a default node for each removed replica.
     List<Node> first =
         addMissing(changes.withFirstNodes(listed), Role.CATALOG, catalogReplicas, changes);
     return addMissing(changes.applyTo(first), Role.FRONTEND, frontends, changes);
@@ -195,8 +197,8 @@ public record Topology(int portBase, List<Node> nodes, NodeChanges changes) {
 
   /**
    * Returns a node on {@code host} that has the same role and ports as {@code old}, for example to
-   * replace it. If such a node was already added to the store, returns that node. Otherwise returns
-   * a new node with the next free id.
+   * replace {@code old}. If the store has already added a node with this role, host and ports,
+   * returns that node. Otherwise returns a new node with the next free id.
    */
   public Node successor(Node old, String host) {
     Node next =

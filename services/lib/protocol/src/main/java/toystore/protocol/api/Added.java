@@ -11,8 +11,8 @@ import java.lang.annotation.RetentionPolicy;
  * CBOR, JSON and hashes. So a record that does not use the field is encoded exactly as in the older
  * release. All decoders accept input without the field.
  *
- * <p>If only the store itself decodes a record, an added field can also be a {@code boolean}. The
- * value false is then treated like null.
+ * <p>If only the store itself decodes a record, and no client does, an added field can also be a
+ * {@code boolean}. The field is then left out while it is false.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @JacksonAnnotationsInside

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 
 /**
- * Whether a product can be bought. If several values apply, the product has the one that is
- * declared first.
+ * Whether a product can be bought. If several constants apply to a product, its availability is the
+ * constant that is declared first.
  */
 public enum Availability {
   /** One of the product's pools is called off. */
@@ -14,8 +14,8 @@ public enum Availability {
   UPCOMING,
   ON_SALE,
   /**
-   * No unit is free, but some units are only reserved. They go on sale again if their checkouts
-   * expire or are released.
+   * No unit is free, but some units are reserved and not sold yet. These units go on sale again if
+   * their checkouts expire or are released.
    */
   ALL_RESERVED,
   SOLD_OUT;

@@ -5,25 +5,26 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The progress of a call-off, which closes a pool and refunds its orders. The sums cover the whole
- * call-off, including the work of earlier requests from any client. In a dry run, they also include
- * the refunds that the call-off would still make.
+ * The progress of a call-off, which closes a pool and refunds its orders. A large call-off takes
+ * several requests. The sums cover the whole call-off, including the refunds that earlier requests
+ * from any client have made. In a dry run, the sums also include the refunds that the call-off
+ * would still make.
  *
  * @param number identifies this call-off; null until it has begun
  * @param done whether the call-off is finished. While it is false, the client must repeat the
  *     request, and the sums are incomplete
  * @param amount the total amount of the refunds
- * @param owed the part of {@code amount} that the seller's staff have to pay back, each time
- *     recording a {@link Payout}
- * @param byHand the part of {@code amount} that staff took and that the online shop therefore does
- *     not pay back. It includes {@code owed}
+ * @param owed the part of {@code amount} that is recorded as owed by the seller's staff. Staff
+ *     record a {@link Payout} when they pay a buyer, but that does not lower this sum
+ * @param byHand the part of {@code amount} that the buyers had paid to staff, and that the online
+ *     shop therefore does not pay back. It includes {@code owed}
  * @param released the number of reservations that were released, or that would be released in a dry
  *     run
  * @param waiting the number of checkouts that were waiting in the pool's queue
- * @param held the number of units for which the call-off still waits, because they may yet become
- *     orders
- * @param free the part of {@code amount} that the buyers got for free, so that nobody pays it back;
- *     null if it is 0
+ * @param held the number of units that may yet become orders. The call-off cannot finish until the
+ *     store has decided whether they do
+ * @param free the part of {@code amount} that the buyers never paid, because they got tickets for
+ *     free. Nobody pays this part back. Null if it is 0
  */
 public record CallOff(
     String pool,
@@ -43,8 +44,10 @@ public record CallOff(
   /**
    * The sums of a call-off for one product.
    *
-   * @param choice what happens to the product's tickets: {@code cancel}, {@code refund} or {@code
-   *     fair_share} (see {@link CallOffRequest}); null if no request has chosen yet
+   * @param choice what the call-off does with the product's tickets. {@code cancel} cancels them,
+   *     {@code refund} refunds a fixed amount for each ticket, and {@code fair_share} refunds the
+   *     part of the price that belongs to the called-off evening (see {@link CallOffRequest}). Null
+   *     if no request has made this choice yet
    * @param each the amount that is refunded for each ticket, if the choice is {@code refund}
    * @param refundedOrders how many of the {@code orders} are already refunded
    */

@@ -17,9 +17,9 @@ import java.util.function.Function;
 public record Draw(String name, String seed, int entries) implements FeedEvent.Data {
 
   /**
-   * Returns the lot of a checkout, which is the SHA-256 hash of the text {@code seed + ":" +
-   * checkoutId}. The draw sorts the checkouts by their lots in ascending order, comparing unsigned
-   * bytes.
+   * Returns the lot of a checkout, which is the value that decides the checkout's position in the
+   * draw. The lot is the SHA-256 hash of the text {@code seed + ":" + checkoutId}. The draw sorts
+   * the checkouts by their lots in ascending order, comparing unsigned bytes.
    */
   public byte[] lot(String checkoutId) {
     return lots().apply(checkoutId);

@@ -33,10 +33,13 @@ public record FeedEvent(
   public static final int MAX_PAGE = 1_000;
 
   /**
-   * Creates an event. The annotations on {@code data} make Jackson choose its class by the field
+   * Creates an event.
+   *
+   * <p>The annotations on {@code data} make Jackson choose the class of {@code data} by the field
    * {@code type} when it deserializes an event. They are on this constructor parameter only, so
-   * that they do not affect serialization. Otherwise Jackson would overwrite {@code type} with one
-   * fixed name for each class, although several types share a class.
+   * that they do not affect serialization. During serialization, they would make Jackson derive
+   * {@code type} from the class of {@code data}. That would be wrong, because several event types
+   * use the same class.
    */
   public FeedEvent(
       String id,

@@ -5,12 +5,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A payment in which the seller's staff gave a buyer all the refund money that was still owed for
- * an order. Money is owed if staff took the payment for tickets that were later refunded, for
- * example by a call-off.
+ * A payment in which the seller's staff gave a buyer all the money that they still owed for an
+ * order. Staff owe a buyer money if the buyer paid them for tickets, and the store later refunded
+ * those tickets, for example in a call-off.
  *
  * @param paidBy the payment method, such as {@code cash}
- * @param time when the payout was recorded by the leader's wall clock, as an RFC 3339 time in UTC
+ * @param time when the payout was recorded, according to the leader's wall clock, as an RFC 3339
+ *     time in UTC
  * @param by the name of the access token or certificate that recorded the payout, or null if
  *     unknown
  */

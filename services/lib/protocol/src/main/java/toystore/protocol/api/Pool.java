@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param pace the maximum number of waiting checkouts that get a reservation from the queue in a
  *     minute, or 0 for no limit
  * @param waiting the number of checkouts in the queue
- * @param startsAt when the event begins, if the pool is an evening
+ * @param startsAt when the performance begins, if the pool is an evening
  * @param partOf if the pool is a share (a limited part of an evening, such as its balcony), the
  *     name of that evening
  * @param door whether tickets are admitted at this pool; null if the store is too old to support
@@ -19,9 +19,10 @@ import org.jspecify.annotations.Nullable;
  * @param calledOff the state of the pool's call-off, or null if the pool is not called off
  * @param held the number of units that are set aside for requests that are not decided yet, or null
  *     if there are none
- * @param doorForAll normally, a ticket for an evening is admitted only at evenings. This field is
- *     true if such tickets are also admitted at this pool, although it is not an evening, because
- *     the seller has explicitly given it a door. Otherwise it is null
+ * @param doorForAll true if this pool is not an evening and the seller has explicitly given it a
+ *     door, as for a dinner before a show; otherwise null. Such a pool admits all tickets that took
+ *     units from it. Without the explicit door, a ticket that includes an evening would be admitted
+ *     only at its evenings
  */
 public record Pool(
     String name,

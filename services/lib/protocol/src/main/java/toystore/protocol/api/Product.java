@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
  *     NEVER} for all products if automatic restocking is turned off in the store's settings
  * @param limit the maximum number of units that one customer may have, or 0 for no limit
  * @param ownQuantity the product's own stock, regardless of how many units its pools have left
- * @param ownVersion the version of the product's own stock. Pass it to {@link
- *     ProductChange#count(String, long, long)}, which is refused if the stock has changed since
+ * @param ownVersion the version of the product's own stock. After a stocktaking, pass it to {@link
+ *     ProductChange#count(String, long, long)}, so that the store refuses the counted quantity if
+ *     the stock has changed in the meantime
  * @param opensAt when the sale of the product itself opens, regardless of its pools, as an RFC 3339
  *     time in UTC; null if no opening is set
  * @param state the combined sale state of the product and its pools. It is open only if all of them

@@ -46,8 +46,8 @@ public record ProductChange(
   public static final long UNLIMITED = 1_000_000_000_000L;
 
   /**
-   * The value of {@code opensAt}, {@code closesAt} or {@code startsAt} that removes the current
-   * time.
+   * The value of {@code opensAt}, {@code closesAt} or {@code startsAt} that clears this field of
+   * the product or pool.
    */
   public static final String NO_TIME = "none";
 
@@ -188,8 +188,9 @@ public record ProductChange(
   }
 
   /**
-   * Sets the time at which a pool's event begins, which makes the pool an evening. Unless this
-   * change also sets a closing time, the pool's sale closes 24 hours after the beginning.
+   * Sets the time at which a pool's performance begins, which makes the pool an evening. Unless
+   * this change also sets a closing time, the pool's sale closes 24 hours after the performance
+   * begins.
    */
   public ProductChange startingAt(Instant time) {
     return with("startsAt", time.toString());

@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param ifUnused whether the store refuses the request if one of the tickets to cancel was ever
  *     admitted
  * @param amount the money that the buyer gets back. If it is null, the buyer gets the price of the
- *     cancelled tickets, less their part of earlier refunds
- * @param payBack if true, the money goes back the way it came: the online shop pays back the money
- *     that it took, and the money that the seller's staff took is recorded as owed by them. If
- *     false, the money is settled in another way, and the shop pays nothing
+ *     cancelled tickets, less any money that was already refunded for them
+ * @param payBack if true, whoever took the buyer's payment pays it back: the online shop pays back
+ *     the money that it took, and the store records that the seller's staff owe the money that they
+ *     took. If false, the money is settled in another way, and the shop pays nothing
  * @param once a label that prevents a duplicate refund. The store accepts each label only once for
  *     an order, even from different clients
  * @param paidBy the payment method if the seller's own staff gave the money back, such as {@code

@@ -83,7 +83,7 @@ public record Refusal(
     WOULD_OVERSELL;
 
     @Override
-    @SuppressWarnings("EnumOrdinal") // the codes stay stable, because new constants are appended
+    @SuppressWarnings("EnumOrdinal") // ordinals are stable: constants are only appended
     public int code() {
       return ordinal();
     }

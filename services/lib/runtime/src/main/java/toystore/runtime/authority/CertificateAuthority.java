@@ -99,8 +99,8 @@ public final class CertificateAuthority {
   }
 
   /**
-   * Creates a new authority, which issues all further certificates. This does not need the private
-   * key of the old authority. Earlier authorities remain trusted until {@link
+   * Replaces the authority with a new authority, which issues all further certificates. This does
+   * not need the private key of the old authority. Earlier authorities remain trusted until {@link
    * #distrustPredecessors} is called.
    */
   public void createSuccessor() throws IOException, InterruptedException {

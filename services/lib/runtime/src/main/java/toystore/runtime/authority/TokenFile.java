@@ -17,16 +17,17 @@ import toystore.db.log.files.BoundedInput;
 import toystore.db.log.tls.OwnerOnlyFile;
 
 /**
- * The file in which a host keeps access tokens. A new store uses these files until the order leader
- * has copied their tokens into its Raft log. From then on, only the tokens in the Raft log are
- * valid. Each line of the file contains the name, the role, the day of creation and the hash of one
- * token, but never the secret.
+ * The file in which a host keeps access tokens. Each line contains the name, the role, the day of
+ * creation and the hash of one token, but never the secret.
  *
- * <p>If {@code toyctl} cannot write a change to the Raft log, it changes this file instead. It also
- * appends the change to a second file, {@code token-changes}, because the tokens may have been
- * copied into the Raft log already. The front ends of the host forward these changes to the Raft
- * log. A forwarded revocation revokes every token with the given name, even a token that was
- * created after the revocation was recorded.
+ * <p>A new store checks tokens against this file until the leader of the order replicas has copied
+ * the file's tokens into its Raft log. From then on, only the tokens in the Raft log are valid.
+ *
+ * <p>If {@code toyctl} cannot write the creation or revocation of a token to the Raft log, it
+ * changes this file instead. That alone has no effect if the tokens were already copied. So toyctl
+ * also appends the change to a second file, {@code token-changes}, and the front ends of the host
+ * forward the changes in that file to the Raft log. A forwarded revocation revokes every token with
+ * the given name, even a token that was created after the revocation was recorded.
  */
 public record TokenFile(Path path) {
   private static final int FIELDS = 4;
@@ -130,8 +131,9 @@ public record TokenFile(Path path) {
   }
 
   /**
-   * Deletes a token from both files when toyctl revokes or replaces it directly in the Raft log.
-   * Otherwise a store that is later created from these files would accept the token again.
+   * Deletes a token from the token file, and its creation from {@code token-changes}. toyctl calls
+   * this when it revokes or replaces the token directly in the Raft log. Otherwise a store that is
+   * later created from these two files would accept the token again.
    */
   public void forget(String name) throws IOException {
     try (ChangeLock _ = lock()) {

@@ -11,8 +11,8 @@ public enum TokenRole {
   /** May only admit tickets, and read products and pools. */
   DOOR,
   /**
-   * May do everything that the roles above may. May also cancel orders, list checkouts, read the
-   * feed, and see who has bought.
+   * May do everything that {@link #READ}, {@link #BUY} and {@link #DOOR} may. May also cancel
+   * orders, list checkouts, read the feed, and see which customer has placed an order.
    */
   SELL,
   /** May do everything that {@link #SELL} may, and operate the store. */

@@ -21,8 +21,8 @@ final class CallThreads {
         Thread.ofPlatform().daemon().name(name).start(task);
         return;
       } catch (OutOfMemoryError _) {
-        // Fall back to a virtual thread. The call may be slow, but this error would end the calling
-        // thread.
+        // The operating system has refused a new thread. Fall back to a virtual thread, even though
+        // the call may then be slow. Rethrowing the error would end the calling thread.
       }
     }
     Thread.ofVirtual().name(name).start(task);

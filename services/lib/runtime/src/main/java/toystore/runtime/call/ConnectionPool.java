@@ -34,23 +34,24 @@ final class ConnectionPool {
   private static final long MAX_IDLE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
   /**
-   * The base time limit for each step of a TLS handshake, and for receiving a late answer. An
-   * answer is late if its caller has stopped waiting for it.
+   * The time limit for each step of a TLS handshake, and for receiving a late answer. An answer is
+   * late if its caller has stopped waiting for it. The pool doubles this limit after a timeout (see
+   * {@link #doublings}).
    */
   private static final Duration BASE_TIME_LIMIT = Duration.ofSeconds(5);
 
   private static final int MAX_DOUBLINGS = 2;
 
   /**
-   * The number of outstanding late answers at which the pool begins to pause between new
-   * connections.
+   * The number of late answers that the pool must still be waiting for before it begins to pause
+   * between new connections.
    */
   private static final int MAX_LATE = 3;
 
   /**
-   * The pause between new connections while too many answers are late. It is kept short because the
-   * old connections can stay silent after a network partition has ended, and calls then need new
-   * connections.
+   * The pause between opening two connections while {@link #MAX_LATE} or more late answers are
+   * outstanding. The pause must be short: after a network partition has ended, the old connections
+   * may remain unresponsive, and calls then need new connections.
    */
   private static final Duration LATE_PAUSE = Duration.ofSeconds(4);
 
@@ -61,8 +62,9 @@ final class ConnectionPool {
   private volatile boolean closed;
 
   /**
-   * How often the time limit for handshakes and late answers has been doubled after a timeout. An
-   * overloaded node can only work off its queue if its callers wait longer.
+   * The number of times that {@link #BASE_TIME_LIMIT} is currently doubled. Each timeout of a
+   * handshake or a late answer doubles the limit again, up to {@link #MAX_DOUBLINGS} times. An
+   * overloaded node can only clear its backlog if its callers wait longer.
    */
   private volatile int doublings;
 
@@ -81,9 +83,10 @@ final class ConnectionPool {
   }
 
   /**
-   * Starts to open a connection, unless an attempt or a pause is already under way. The returned
-   * future completes when that attempt or pause ends, or when any connection is put back. Another
-   * caller may take that connection first, so the pool can be empty again by then.
+   * Starts to open a new connection, unless the pool is already opening a connection or is pausing
+   * between new connections. The returned future completes when that attempt or pause ends, or when
+   * any connection is put back into the pool. Another caller may take that connection first, so the
+   * pool can be empty again by then.
    */
   synchronized CompletableFuture<?> grow(int connectMs) {
     if (opening.isDone()) {
@@ -114,7 +117,10 @@ final class ConnectionPool {
         : new HttpConnection(address, connectMs, handshakeMs);
   }
 
-  /** Records that the node has answered a call in time, which resets the doubled time limit. */
+  /**
+   * Records that the node has answered a call in time. This resets the time limit for handshakes
+   * and late answers to {@link #BASE_TIME_LIMIT}.
+   */
   void answered() {
     doublings = 0;
   }

@@ -44,8 +44,8 @@ public interface NodeCaller {
   }
 
   /**
-   * Makes a call like {@link #ask}, but without blocking. The future fails if no answer has arrived
-   * by the timeout.
+   * Makes a call like {@link #ask}, but without blocking. The future fails if no answer arrives
+   * within the timeout.
    */
   default <A> CompletableFuture<A> askLater(
       String node, CallRequest<?, A> request, Duration timeout) {
@@ -79,8 +79,9 @@ public interface NodeCaller {
   CompletableFuture<NodeReply> call(String url, byte @Nullable [] body, Duration timeout);
 
   /**
-   * Returns the object that extends timeouts while this machine is slow. Users of this caller apply
-   * it to the time after which they treat a silent node as failed.
+   * Returns the {@link Patience} of this caller, which extends timeouts while this machine is
+   * overloaded. Code that treats a node as failed after some time without an answer should extend
+   * that time with the returned object.
    */
   default Patience patience() {
     return Patience.none();

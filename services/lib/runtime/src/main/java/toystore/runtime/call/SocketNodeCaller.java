@@ -102,8 +102,8 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
   }
 
   /**
-   * Creates a caller that has separate connections, but shares the {@link Patience} with which this
-   * caller extends timeouts on a slow machine.
+   * Creates another caller with its own connections. Both callers share one {@link Patience}, the
+   * object that extends timeouts while this machine is overloaded.
    */
   public SocketNodeCaller withOwnConnections() {
     return new SocketNodeCaller(connectTimeout, context, patience);
@@ -121,8 +121,9 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
   private void closeOverdue() {
     long now = System.nanoTime();
     for (PersistentConnection connection : busy) {
-      // Wait a little beyond the deadline. A read times out by itself at the deadline, and its
-      // connection may then still be reused.
+      // Close the connection only a little after the deadline of its exchange, which markNanos
+      // holds. A blocked read times out by itself at the deadline, and its connection can then
+      // still be reused.
       if (now - connection.markNanos > TimeUnit.MILLISECONDS.toNanos(GUARD_INTERVAL_MS)) {
         connection.close();
       }
@@ -138,8 +139,8 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
   @Override
   public CompletableFuture<NodeReply> call(String url, byte @Nullable [] body, Duration timeout) {
     CompletableFuture<NodeReply> reply = new CompletableFuture<>();
-    // Only an HTTP request (which has no body) may get a platform thread. Binary messages are too
-    // frequent to start a platform thread for each.
+    // Use a platform thread only for an HTTP request (its body is null) that comes from a platform
+    // thread. Binary messages are too frequent to start a platform thread for each message.
     boolean platform = body == null && CallThreads.callerIsPlatform();
     CallThreads.start(
         "call",
@@ -214,8 +215,9 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
   }
 
   /**
-   * Waits until the pool can provide a connection. The pool connects on another thread, so {@code
-   * silence} can end this wait if the host does not respond.
+   * Waits until the pool can provide a connection, and returns that connection. The pool connects
+   * on another thread. So the calling thread does not block in the connect, and can give up early
+   * if the policy {@code silence} says so.
    */
   private PersistentConnection open(
       ConnectionPool pool, Deadline deadline, SilentNodePolicy silence) throws IOException {

@@ -20,9 +20,9 @@ import toystore.settings.Topology.Node;
 
 /**
  * Asks all nodes of a store for their status in parallel. At most one request to each node is in
- * flight. Concurrent callers share that request, and it continues even after they have stopped
- * waiting. The reader remembers the last answer of each node, so it can report what a failed node
- * had stored before its failure. Thread-safe.
+ * flight. Concurrent callers share that request, and the request continues even after they have
+ * stopped waiting. The reader remembers the last answer of each node, so it can still report how
+ * much data a failed node had before its failure. Thread-safe.
  */
 public final class ClusterReader {
   /** How long {@link #glance} waits for a node that has answered the previous request. */
@@ -40,8 +40,8 @@ public final class ClusterReader {
   /**
    * A status request to one node.
    *
-   * @param answer the outcome. It never completes exceptionally, and it completes by the time limit
-   *     of the request
+   * @param answer the future outcome of the request. It completes within the time limit of the
+   *     request, and never exceptionally
    * @param patience the deadline until which {@link ClusterReader#glance} waits for the answer
    * @param previous the outcome of the previous request to this node, or null if this is the first
    *     request
@@ -49,9 +49,9 @@ public final class ClusterReader {
   private record Request(
       CompletableFuture<NodeAnswer> answer, Deadline patience, @Nullable NodeAnswer previous) {
     /**
-     * Returns the answer if it arrives within the short wait, and otherwise the outcome of the
-     * previous request. The first request to a node has no previous outcome, so it is awaited in
-     * full.
+     * Returns the answer if it arrives before the deadline {@code patience}, and otherwise the
+     * outcome of the previous request. The first request to a node has no previous outcome, so this
+     * method then waits until the request has completed.
      */
     NodeAnswer awaitBriefly() throws InterruptedException {
       try {

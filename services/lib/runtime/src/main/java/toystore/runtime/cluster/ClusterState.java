@@ -11,14 +11,15 @@ import toystore.settings.Role;
 import toystore.settings.StoreConfig;
 
 /**
- * A snapshot of the state of the whole store, as {@code GET /cluster} returns it. It contains the
- * status that each node has reported about itself, and the conclusions drawn from all statuses
- * together, such as the health and the leaders. The observer asks each node directly.
+ * A snapshot of the state of the whole store, as {@code GET /cluster} returns it. One node or
+ * program, the <em>observer</em>, asks each node directly for its status. The snapshot contains
+ * these statuses, and the conclusions drawn from all of them together, such as the health and the
+ * leaders.
  *
- * @param observer the node or program that asked the nodes
+ * @param observer the name of the node or program that asked the nodes
  * @param timeMs the wall clock of the observer, in milliseconds since 1970
  * @param groups the state of the two Raft groups: the order replicas and the catalog replicas
- * @param checkouts the number of checkouts that were successfully created or confirmed through the
+ * @param checkouts the numbers of checkouts that were successfully created or confirmed through the
  *     observer since its start, or null if the observer is not a front end. These counters are not
  *     part of the front end's status, because nodes of older releases reject a status with an
  *     unknown field
@@ -46,7 +47,8 @@ public record ClusterState(
     @JsonProperty("degraded")
     DEGRADED,
     /**
-     * A group has no leader that is ready. A catalog with a single replica also counts as a group.
+     * The order replicas or the catalog have no leader that is ready. This value is also used for a
+     * catalog that has only one replica.
      */
     @JsonProperty("no-quorum")
     NO_QUORUM,
@@ -79,7 +81,7 @@ public record ClusterState(
    * @param leader the node that claims to lead in the highest term, or null if no node claims to
    *     lead
    * @param preferred the preferred leader. This is the member with the highest id, which takes over
-   *     leadership whenever its log is up to date
+   *     leadership whenever its Raft log is up to date
    * @param agreed whether all members that answered report this leader and this term
    */
   public record Group(
@@ -100,9 +102,9 @@ public record ClusterState(
   /**
    * The state of one node.
    *
-   * @param late whether the node has not answered the current request yet. The other fields then
-   *     come from its previous answer
-   * @param error why there is no status, or null if there is one
+   * @param late whether the node has not answered the current status request yet. The other fields
+   *     then come from its previous answer
+   * @param error why {@code status} is null, or null if the node has reported a status
    * @param answerMs how long the node took to answer, or how long the observer waited, in
    *     milliseconds
    * @param clockAheadMs how many milliseconds the wall clock of the node is ahead of the wall clock

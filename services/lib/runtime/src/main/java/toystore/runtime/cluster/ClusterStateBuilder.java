@@ -45,9 +45,11 @@ final class ClusterStateBuilder {
   }
 
   /**
-   * Returns the results of a group's members from which the leader is determined. Omits a late
-   * answer (a node's answer to an earlier request) if its term is outdated, because it dates from
-   * before an election.
+   * Returns the status results of a group's members, from which the caller determines the leader.
+   *
+   * <p>An answer is marked as late if the node has not answered the current request yet, so that
+   * its previous answer is used instead. This method leaves out a late answer if another member
+   * reports a higher term, because that late answer dates from before the latest election.
    */
   private Stream<ProbeResult> claims(Role role) {
     long newest = answersOf(role).stream().mapToLong(ClusterStateBuilder::term).max().orElse(-1);
@@ -62,8 +64,9 @@ final class ClusterStateBuilder {
   }
 
   ClusterState build(String observer, long timeMs) {
-    // If the observer is a front end, it counts as a working front end even if its own status is
-    // not ready. It has just obtained the statuses of the leaders, so it can reach them.
+    // The observer is the node or program that has asked the nodes for their status. If it is a
+    // front end, treat it as working even if its own status says "not ready". That front end has
+    // just obtained the statuses of the leaders, so it can evidently reach them.
     boolean atFrontEnd =
         answersOf(Role.FRONTEND).stream().anyMatch(answer -> answer.node().name().equals(observer));
     List<Role> lacking = REPLICATED.stream().filter(role -> !hasReadyLeader(role)).toList();

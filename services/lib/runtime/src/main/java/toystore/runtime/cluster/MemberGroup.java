@@ -14,14 +14,14 @@ import toystore.settings.Topology.Node;
 
 /**
  * A replica's report of the Raft group to which it belongs. Comparing these reports reveals
- * replicas that belong to different histories of the store, for example after only some of them
- * were restored. A replica gives this report even while it has no leader, because replicas of
- * different histories never share a leader.
+ * replicas that belong to different histories of the store, for example after only some replicas
+ * were restored. A replica sends this report even while it has no leader. That is necessary because
+ * replicas of different histories can never agree on a leader.
  *
  * @param members the sorted names of the group's members, according to the replica's settings
  * @param founding how the history of the replica began: as a new store or from a restore point
- * @param group the id of the group. Until the members have agreed on an id at their first start,
- *     this is the id that the replica votes for
+ * @param group the id of the group. The members agree on a random id at their first start. Until
+ *     then, this is the proposed id that the replica supports
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record MemberGroup(

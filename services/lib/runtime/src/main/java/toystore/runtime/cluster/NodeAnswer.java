@@ -10,8 +10,8 @@ import toystore.settings.Topology.Node;
  * @param answerMs how long the request took, in milliseconds, even if it failed
  * @param clockAheadMs how many milliseconds the wall clock of the node is ahead of the wall clock
  *     of this process, or null if the node did not answer
- * @param late whether this is the answer to an earlier request, used in place of the answer to the
- *     current request, which has not arrived yet
+ * @param late true if the node has not answered the current request yet, so that this record
+ *     repeats the node's answer to an earlier request
  */
 public record NodeAnswer(
     Node node, ProbeResult result, double answerMs, @Nullable Long clockAheadMs, boolean late) {

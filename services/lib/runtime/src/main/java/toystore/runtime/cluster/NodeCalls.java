@@ -26,9 +26,10 @@ import toystore.settings.StoreConfig;
 import toystore.settings.Topology;
 
 /**
- * Declares the calls that are not specific to orders or to the catalog. Some are served by every
- * node, some by every replica, and some only by front ends. {@code OrderCalls} and {@code
- * CatalogCalls} declare the calls that are specific to one group.
+ * Declares the calls that are not specific to orders or to the catalog. A call is a request that a
+ * node answers for another node or for toyctl. Some of these calls are served by every node, some
+ * by every replica, and some only by front ends. {@code OrderCalls} and {@code CatalogCalls}
+ * declare the calls that are specific to one group.
  */
 public final class NodeCalls {
   /**
@@ -37,24 +38,26 @@ public final class NodeCalls {
   public record MemberChange(@Nullable String add, @Nullable String remove) {}
 
   /**
-   * A request that a member decline leadership for a while, so that another member leads.
+   * Asks the receiving member to decline leadership for a while, so that another member leads.
    *
-   * @param declines how many seconds the member declines leadership, up to an hour. The value 0
-   *     makes the member accept leadership again at once
-   * @param leader the member that should lead instead, or null. If that member leads when the
-   *     seconds have passed, the receiver keeps declining until a different member leads
+   * @param declines for how many seconds the receiver declines leadership, up to an hour. The value
+   *     0 makes the receiver accept leadership again at once
+   * @param leader the member that should lead instead, or null if any other member may lead. The
+   *     receiver keeps declining beyond the given seconds for as long as this member remains the
+   *     leader
    */
   public record Decline(@IfAbsent(-1) long declines, @Nullable String leader) {}
 
   /**
-   * The table and the block at which a checksum check continues. The caller copies both from the
-   * previous {@link ChecksumProgress}.
+   * The position at which a replica continues to verify its rows against their checksums: a table,
+   * and a block of rows in that table. The caller copies both values from the replica's previous
+   * answer, a {@link ChecksumProgress}.
    */
   public record CheckFrom(@Nullable String table, long block) {}
 
   /**
-   * A request that a front end start or end a rehearsal. A rehearsal warms up the JVMs with
-   * simulated purchases before a sale opens.
+   * Asks a front end to start or end a rehearsal. A rehearsal warms up the JVMs with simulated
+   * purchases before a sale opens.
    *
    * @param seconds how long to rehearse. The value 0 ends a running rehearsal, and null selects the
    *     longest allowed duration
@@ -70,7 +73,8 @@ public final class NodeCalls {
 
   /**
    * Returns the release that a node runs. A node of an old release ignores the query parameter and
-   * returns its ordinary status, so the caller has to inspect the JSON.
+   * returns its ordinary status instead. So the answer is left as raw JSON, and the caller checks
+   * which of the two forms it has.
    */
   public static final Call<Nothing, Encoded<ReleaseCheck.Told>> RELEASE =
       Call.get(ApiPaths.STATUS + "?release=true", encodedJson());

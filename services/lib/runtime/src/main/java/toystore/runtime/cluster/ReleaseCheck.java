@@ -20,8 +20,8 @@ import toystore.settings.Topology.Node;
 
 /**
  * Finds running nodes that are too old to work with this release, which means older than {@link
- * #RELEASE_BEFORE}. A node that does not answer is treated as stopped, so that a store can still
- * start after it has lost a host.
+ * #RELEASE_BEFORE}. A node that does not answer is assumed to be stopped, and passes the check.
+ * Otherwise a store could not start after it has lost a host.
  */
 public record ReleaseCheck(StoreConfig config, NodeCaller caller) {
   public static final String RELEASE = "2.1.0";
@@ -73,9 +73,9 @@ public record ReleaseCheck(StoreConfig config, NodeCaller caller) {
         Version release = Version.parse(status.path("release").asString(""));
         return release.compareTo(Version.parse(RELEASE_BEFORE)) < 0;
       }
-      // The answer contains no release. So the node either runs release 1.3.0 or older, or is a
-      // replica that is still starting and has not joined its group. Only the first case is too
-      // old.
+      // The answer has no field "release". Either the node runs release 1.3.0 or older, or it is a
+      // replica that is still starting and has not joined its group. Report the node as too old
+      // only in the first case.
       boolean waitsForGroup =
           node.role() != Role.FRONTEND
               && status.path("state").asString("").equals("starting")

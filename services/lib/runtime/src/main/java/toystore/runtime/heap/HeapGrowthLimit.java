@@ -21,7 +21,10 @@ import toystore.db.log.threads.PeriodicTask;
  * that maximum before it collects the old generation.
  */
 public final class HeapGrowthLimit implements AutoCloseable {
-  /** Below this number of bytes in the old generation, this class starts no collection. */
+  /**
+   * The smallest usage of the old generation, in bytes, above which this class triggers a full
+   * collection.
+   */
   private static final long MIN_THRESHOLD_BYTES = 20L << 20;
 
   private static final long INTERVAL_MS = 1_000;
@@ -36,8 +39,9 @@ public final class HeapGrowthLimit implements AutoCloseable {
           .findFirst();
 
   /**
-   * The number of checks for which the process is considered busy after the JVM has collected
-   * garbage. The heap of a busy process may grow twice as large.
+   * How long the process is considered busy after a garbage collection, as a number of periodic
+   * heap checks. While the process is busy, its old generation may grow twice as large as usual
+   * before this class triggers a full collection.
    */
   static final int BUSY_CHECKS = 5;
 
@@ -69,9 +73,9 @@ public final class HeapGrowthLimit implements AutoCloseable {
    * Checks the heap of this process every second until the returned object is closed. The check
    * does nothing unless the JVM uses the serial garbage collector.
    *
-   * <p>The heap may grow twice as large while the process is busy. The reason is that a full
-   * collection pauses all requests. On saturated cores, the pause can last as long as a Raft
-   * election timeout.
+   * <p>While the process is busy (see {@link #BUSY_CHECKS}), the heap may grow twice as large as
+   * usual before a check triggers a full collection. The reason is that a full collection pauses
+   * all requests. On saturated cores, the pause can last as long as a Raft election timeout.
    *
    * @param rush returns whether the process is handling a sudden peak of sales. It is called before
    *     each check, and the check is skipped if it returns true
@@ -87,7 +91,7 @@ public final class HeapGrowthLimit implements AutoCloseable {
 
   /**
    * Starts the checks for a process that can tolerate the pause of a full collection at any time.
-   * Such a process is never considered busy.
+   * The threshold for a collection is therefore never doubled, even if the process is busy.
    */
   public static HeapGrowthLimit startForClient() {
     return start(() -> 0, () -> false);

@@ -67,8 +67,8 @@ public final class OutputRotation {
   /**
    * Redirects the output to the file {@code next}, and makes that file the current log file. All
    * steps that can fail for lack of disk space or file descriptors run before any file is renamed.
-   * Between the renaming and the redirection, the process still writes to the old file under its
-   * new name.
+   * Output that the process writes between the renaming and the redirection is not lost: it goes to
+   * the old log file, which has already been renamed.
    */
   private void continueIn(Path next) throws IOException {
     Object opened = identity(next);

@@ -18,16 +18,19 @@ import java.util.stream.Stream;
 import toystore.settings.LogFileSettings;
 
 /**
- * The output of a process, spread over several rotated files. The newest output is in the file
- * {@code NODE.log}. Older output is in files such as {@code NODE.log.6553600}. The number is the
- * <em>offset</em> of the first byte of the file, counted from the beginning of the whole output. So
- * an offset remains valid when the process continues its output in a new file.
+ * The output of a process, spread over several rotated log files. The newest output is in the file
+ * {@code NODE.log}. Older output is in files such as {@code NODE.log.6553600}.
+ *
+ * <p>An <em>offset</em> is the position of a byte in the whole output of the process, counted
+ * across all files. So an offset remains valid when the files are rotated. The number in the name
+ * of an older file is the offset of that file's first byte.
  */
 public record RotatedLog(Path newest) {
   /**
-   * Matches the offset suffix of an older file: 0, or at least four digits. A full file is large
-   * enough that every other offset has that many digits. So the pattern does not match the small
-   * numbers that logrotate appends, as in {@code NODE.log.1}.
+   * Matches the offset at the end of an older file's name: 0, or a number with at least four
+   * digits. Files are rotated only when they are full, so every offset except 0 has at least four
+   * digits. The pattern deliberately does not match the small numbers that logrotate appends, as in
+   * {@code NODE.log.1}.
    */
   private static final Pattern NUMBER = Pattern.compile("\\.(0|\\d{4,18})");
 
@@ -163,9 +166,9 @@ public record RotatedLog(Path newest) {
   }
 
   /**
-   * Copies the newest file to an older file and empties the newest file, if it is full. This works
-   * while a program that does not rotate its own log appends to the newest file. Lines that the
-   * program writes between the copy and the emptying are lost.
+   * Rotates the newest file if it is full, by copying it to an older file and then truncating it.
+   * Use this for a running program that keeps appending to the newest file and cannot rotate that
+   * file itself. Lines that the program writes between the copy and the truncation are lost.
    */
   public void rotateByCopy(LogFileSettings settings) throws IOException {
     if (isFull(settings)) {

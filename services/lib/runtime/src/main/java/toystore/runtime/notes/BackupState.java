@@ -16,10 +16,10 @@ import toystore.internal.codec.Json;
 import toystore.protocol.api.Added;
 
 /**
- * The state of the store's backups, as it is recorded on one host. toyctl records it in small files
- * in the data directory, so that reading the state never touches the backup disk, which may hang.
- * Creating and checking a backup each have their own file, because both commands can run at the
- * same time.
+ * The state of the store's backups, as it is recorded on one host. toyctl records the state in
+ * small files in the data directory, so that reading it never touches the backup disk, which may
+ * hang. The commands {@code backup create} and {@code backup check} write separate files, because
+ * they can run at the same time.
  *
  * @param create the outcome of {@code toyctl backup create}
  * @param check the outcome of {@code toyctl backup check}
@@ -40,11 +40,13 @@ public record BackupState(
    *
    * @param backup the path of the backup that the last successful run has created or checked
    * @param goodMs when that backup was made
-   * @param awaitedMs when the first run after the last success began, or when backups were set up.
-   *     Null if the last run has succeeded
+   * @param awaitedMs when toyctl began to expect a successful run, or null if the last run has
+   *     succeeded. The field is set when a run begins or when backups are set up, and keeps its
+   *     value until a run succeeds
    * @param failure why the last run has failed, or null
-   * @param otherDisks the backup directories that were on another disk than the store when they
-   *     were last used. This list lets toyctl notice that such a disk is not mounted
+   * @param otherDisks the backup directories that were not on the store's disk when they were last
+   *     used. If one of these directories later appears to be on the store's disk, toyctl concludes
+   *     that the backup disk is not mounted
    */
   public record Job(
       @Nullable String backup,
@@ -63,8 +65,8 @@ public record BackupState(
     }
 
     /**
-     * Reads the record of a command. A missing or damaged file is treated as if the command had
-     * never succeeded, so that the alert about old backups fires.
+     * Reads the recorded outcome of a command from its file. A missing or damaged file is treated
+     * as if the command had never succeeded, so that the alert about old backups fires.
      */
     public static Job read(Path file) {
       try {
@@ -117,8 +119,9 @@ public record BackupState(
 
   /**
    * Returns the age of the newest restore point in seconds. If there is no restore point, returns
-   * the seconds since backups were set up, or infinity if they never were. A time in the future is
-   * treated like a time equally far in the past, so that a wrong clock cannot suppress an alert.
+   * the seconds since backups were set up, or infinity if they were never set up. The age is an
+   * absolute difference, so that a wrong clock cannot suppress an alert by recording a time in the
+   * future.
    */
   public double ageSeconds(long nowMs) {
     Long saved = savedMs(nowMs);

@@ -29,8 +29,8 @@ import toystore.internal.codec.Json;
 public record CopyNote(
     String place, long everyMs, @Nullable Long currentMs, long orders, @Nullable String failure) {
   /**
-   * How much the lag of the backup may exceed the interval between rounds before the backup is
-   * overdue. The alert {@code BackupBehind} uses the same value.
+   * The allowed lag beyond the interval between rounds. The backup is overdue if it lags by more
+   * than that interval plus this time. The alert {@code BackupBehind} uses the same value.
    */
   private static final long GRACE_MS = 60_000;
 
@@ -70,8 +70,9 @@ public record CopyNote(
   }
 
   /**
-   * Returns how many seconds the backup lags behind, or infinity before the first round. A time in
-   * the future is treated like a time equally far in the past.
+   * Returns how many seconds the backup lags behind, or infinity before the first round. The lag is
+   * an absolute difference, so it is positive even if a wrong clock has put {@code currentMs} in
+   * the future.
    */
   public double behindSeconds(long nowMs) {
     return currentMs == null ? Double.POSITIVE_INFINITY : Math.abs(nowMs - currentMs) / 1e3;

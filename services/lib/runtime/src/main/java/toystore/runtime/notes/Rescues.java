@@ -21,8 +21,9 @@ import toystore.settings.Topology.Node;
  * repair command would refuse to run. Messages print a command line inside single quotes, so paths
  * are escaped with backslashes instead of being quoted.
  *
- * <p>There are two kinds of repair. A <em>heal</em> ({@code toyctl heal}) continues with the data
- * that the replica's group still has. A <em>restore</em> replaces the data from a backup.
+ * <p>There are two kinds of repair. A <em>heal</em> ({@code toyctl heal}) repairs one replica from
+ * the data that the replica's group still has. A <em>restore</em> replaces the data with those of a
+ * backup.
  */
 public record Rescues(StoreConfig config, Path data) {
   /** The advice in the error message of a replica whose files are beyond repair. */
@@ -34,7 +35,7 @@ public record Rescues(StoreConfig config, Path data) {
 
   /**
    * Returns whether the store has exactly one order replica and one catalog replica, and both are
-   * on the same host. In such a store, {@code toyctl heal} always heals both together.
+   * on the same host. In such a store, {@code toyctl heal} always heals both replicas together.
    */
   public boolean healsBothGroups() {
     List<Node> replicas =
@@ -43,10 +44,12 @@ public record Rescues(StoreConfig config, Path data) {
   }
 
   /**
-   * Returns whether {@code toyctl heal} refuses this replica, so that the store must be backed up
-   * and restored instead. This applies to the only order replica of a store that has several
-   * catalog replicas, or whose catalog is on another host. A heal could not correct the stock in
-   * all of those catalog replicas.
+   * Returns whether {@code toyctl heal} refuses to repair this replica, so that the operator must
+   * back up and restore the whole store instead.
+   *
+   * <p>That is the case if the replica is the store's only order replica, and the catalog has
+   * several replicas or is on another host. Healing the only order replica includes correcting the
+   * catalog's stock, and a heal can correct only a single catalog replica on the same host.
    */
   public boolean needsBackupAndRestore(Node replica) {
     return config.nodes(Role.ORDER).equals(List.of(replica)) && !healsBothGroups();
@@ -61,9 +64,9 @@ public record Rescues(StoreConfig config, Path data) {
   }
 
   /**
-   * Returns an error message if the directory of a replica contains the Raft logs of several
-   * histories, and otherwise empty. The message lists these replicas and the commands that fix the
-   * problem.
+   * Checks whether the directory of any replica contains the Raft logs of several histories.
+   * Returns an error message that lists the affected replicas and the commands that fix the
+   * problem, or empty if no replica is affected.
    */
   public Optional<String> mixedHistories() {
     List<Node> mixed =
@@ -102,8 +105,9 @@ public record Rescues(StoreConfig config, Path data) {
   }
 
   /**
-   * Returns the advice for a group's only replica that cannot be repaired from its own files alone.
-   * The advice is to heal it with the help of a backup where that is possible, and otherwise to
+   * Returns the advice for repairing a replica that is the only member of its group, and whose own
+   * files are too damaged for a heal without a backup. If possible, the advice is a heal that takes
+   * the old rows from a backup and keeps the replica's newer rows. Otherwise the advice is to
    * restore a backup.
    */
   public String backupAdvice(Node replica) {
@@ -147,10 +151,11 @@ public record Rescues(StoreConfig config, Path data) {
   }
 
   /**
-   * Returns the command line that stops a store on a single host, backs it up, and then replaces it
-   * with another backup. The first argument contains the options of {@code backup create} that
-   * select the target. The second contains the options of {@code backup restore} that select the
-   * restore point.
+   * Returns the command line that stops a store on a single host, backs up its current data, and
+   * then restores the store from a different backup.
+   *
+   * @param targetOptions the options of {@code backup create} that select the target
+   * @param restorePointOptions the options of {@code backup restore} that select the restore point
    */
   public String saveAndRestore(String targetOptions, String restorePointOptions) {
     return line(
@@ -201,8 +206,9 @@ public record Rescues(StoreConfig config, Path data) {
     Path settings = RememberedSettings.file(data);
     boolean stays = settings != null && !absolute(settings).startsWith(absolute(data));
     return line(moveAside(data), "toyctl backup restore")
-        // If the settings file is outside the data directory, pass it to the restore. It then
-        // replaces the settings in the backup. It may not contain the port base, so pass that too.
+        // A settings file outside the data directory is not moved aside. Pass that file to the
+        // restore, which then uses it instead of the settings in the backup. The file might not set
+        // the port base (the number from which all ports are derived), so pass the port base too.
         + (stays
             ? " --config "
                 + shellEscape(String.valueOf(settings))
