@@ -10,10 +10,10 @@ import toystore.lab.chaos.PromiseReport;
  *
  * @param missing a description of the removed mechanism
  * @param promise the promise that the store should break without this mechanism
- * @param evidence the findings of the checks that show that the store broke this promise
- * @param asExpected whether the store broke this promise. If nothing was removed, whether the store
- *     kept all promises
- * @param proof the complete report of the checks
+ * @param evidence the findings that show that the store broke this promise
+ * @param asExpected whether the store broke this promise. In the control experiment, which removes
+ *     no mechanism, this is true if the store kept all promises
+ * @param proof the complete report of the checks of all promises
  */
 public record MissingPartReport(
     String missing,

@@ -12,8 +12,10 @@ import toystore.internal.stored.catalog.Hold;
 
 /**
  * The {@link RecordedCase}s that test the catalog. They come from the reference system, an earlier
- * toy store whose answers this store must reproduce. Where the reference system asks its catalog to
- * sell units, these cases ask the catalog for a hold.
+ * toy store whose answers this store must reproduce.
+ *
+ * <p>The original cases ask the catalog directly to sell units. In this store, the corresponding
+ * request is a hold, which sets units aside, so these cases ask for a hold instead.
  */
 final class CatalogCases {
   private static final String PART = "catalog";

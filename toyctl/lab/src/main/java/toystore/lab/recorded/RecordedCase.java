@@ -8,8 +8,9 @@ import java.util.stream.Stream;
  * One of the 19 test cases of the reference system, an earlier toy store whose answers this store
  * must reproduce.
  *
- * <p>The last case checks that a restarted replica gets the orders that it missed. It has no
- * instance of this record, because {@link RecordedExperiment} checks it itself.
+ * <p>Only 18 of the cases are instances of this record. The remaining case checks that a restarted
+ * replica gets the orders that it missed, and {@link RecordedExperiment} implements that case
+ * directly.
  *
  * @param part the component of the store that the case tests, such as "catalog"
  * @param name what the store must do, as a sentence

@@ -33,9 +33,9 @@ import toystore.toyctl.cluster.verify.Verifier;
  * Repeats an experiment that was recorded with the reference system, an earlier toy store whose
  * answers this store must reproduce.
  *
- * <p>This class makes the recorded purchases and crashes on a {@link ThrowawayStore}, and compares
- * the results with the recording. Then it runs the reference system's test cases ({@link
- * RecordedCase}) on the same store.
+ * <p>This class replays the recorded steps on a {@link ThrowawayStore}: it buys products, and kills
+ * and restarts order replicas. It compares the results with the recording. Then it runs the
+ * reference system's test cases ({@link RecordedCase}) on the same store.
  */
 public final class RecordedExperiment {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -132,7 +132,8 @@ public final class RecordedExperiment {
     }
     missed.add(report);
     listener.accept("started " + start.node() + ": " + report);
-    // The replica with the highest id becomes leader again after it has caught up.
+    // If the restarted replica has the highest id, waits until it is the leader again. The replica
+    // with the highest id takes over the leadership after it has caught up.
     if (node.equals(store.config().nodes(Role.ORDER).getFirst())) {
       Deadline deadline = Deadline.in(TIMEOUT);
       while (!store.awaitLeader(null, TIMEOUT).equals(node.name())) {

@@ -1,6 +1,9 @@
 package toystore.lab.report;
 
-/** Chooses a round length for the steps (time buckets) into which a chart divides its time axis. */
+/**
+ * Chooses the length of the steps (time buckets) into which a chart divides its time axis. The
+ * length is always a round number of milliseconds, such as 20, 50 or 100.
+ */
 public final class ChartScale {
   private static final int MAX_STEPS = 700;
 
@@ -25,9 +28,11 @@ public final class ChartScale {
   }
 
   /**
-   * Returns the length of one step of a chart, in milliseconds. A step is at most half as long as
-   * {@code gapMs}, so such a gap covers at least one whole step and is visible. A long chart may
-   * get longer steps, because a chart has at most {@link #MAX_STEPS} steps.
+   * Returns the length of one step of a chart, in milliseconds.
+   *
+   * <p>Normally, a step is at most half as long as {@code gapMs}. A period of {@code gapMs} without
+   * purchases then contains at least one empty step, and is visible in the chart. If the chart
+   * would need more than {@link #MAX_STEPS} such steps, this method returns a longer step.
    *
    * @param chartMs the length of the period that the chart shows
    * @param gapMs the length of the shortest period without purchases that the chart should make

@@ -19,10 +19,10 @@ public record LineChart(
   public static final int MAX_LINES = 3;
 
   /**
-   * One line.
+   * One line of the chart.
    *
-   * @param heights a value of at least 0 for each value of the parameter, or null where nothing was
-   *     measured
+   * @param heights the measured quantity at each value of the parameter. Each element is at least
+   *     0, or null if nothing was measured at that value
    */
   public record Line(String name, List<@Nullable Double> heights) {}
 

@@ -29,8 +29,9 @@ public record ReportPage(
     List<String> findings,
     List<Section> sections) {
   /**
-   * The maximum number of entries of a section that {@link Section#foldIfLong} leaves open. A
-   * longer section is collapsed until the user opens it.
+   * The maximum number of entries (such as table rows) that a section may have without being
+   * collapsed by {@link Section#foldIfLong}. The user must click a collapsed section to see its
+   * content.
    */
   private static final int MAX_OPEN_ENTRIES = 15;
 

@@ -53,8 +53,9 @@ final class RaftSimulation {
     READS_BEFORE_OWN_COMMIT,
 
     /**
-     * A leader in a group of five treats itself and one follower as a majority when it confirms its
-     * leadership for a read.
+     * In a group of five, the leader allows a follower's read as soon as that follower asks for the
+     * commit index. The leader thus treats two members as a majority that confirms its leadership,
+     * although three are needed.
      */
     TRUSTS_ONE_FOLLOWER
   }
@@ -65,8 +66,9 @@ final class RaftSimulation {
     /**
      * Sends a response.
      *
-     * @param request the request that is answered, or null if the response answers the leader's
-     *     notice of the first index in its Raft log
+     * @param request the AppendEntries request that is answered. It is null if the response answers
+     *     a {@link SimulatedMessage.StateNotice}, with which the leader announces that it has
+     *     deleted the beginning of its Raft log
      */
     void send(@Nullable AppendEntries request, AppendEntriesResponse response);
   }
@@ -313,8 +315,9 @@ final class RaftSimulation {
   }
 
   /**
-   * Sends a request. Before the receiver handles the request, it learns that the sender is a
-   * member. In a real group, the receiver learns this from the handshake that opens the connection.
+   * Sends a request. When the request arrives, the simulation first registers the sender with the
+   * receiver as a known member, because Raft refuses messages from unknown senders. In a real
+   * group, the handshake that opens a connection registers the sender.
    */
   private void sendRequest(
       SimulatedMember from, SimulatedMember to, SimulatedMessage content, Runnable arrival) {
@@ -440,9 +443,9 @@ final class RaftSimulation {
   }
 
   /**
-   * Makes the leader tell the follower that the leader's Raft log begins at {@code firstIndex},
-   * which is after the end of the follower's Raft log. If the follower needs the earlier entries,
-   * it installs a copy of the leader's state machine.
+   * Sends a follower the notice that the leader's Raft log begins at {@code firstIndex}, because
+   * the leader has deleted all earlier entries. If the follower still needs a deleted entry, the
+   * follower installs a copy of the leader's state machine.
    */
   private void sendInstallState(
       SimulatedMember leader, SimulatedMember follower, long firstIndex, ResponseSender sender) {
@@ -461,9 +464,12 @@ final class RaftSimulation {
   }
 
   /**
-   * Makes a member install a copy of the state machine of any other member, without a notice from a
-   * leader. In a real group, a leader's notice starts the transfer. But the transfer takes time, so
-   * the copy may already contain entries of a later leader.
+   * Makes {@code receiver} install a copy of the state machine of {@code source}, which may be any
+   * member. Does nothing if the receiver is a leader.
+   *
+   * <p>A real member fetches such a copy only after a leader has told it to. But the transfer takes
+   * time, so the copy may already contain entries of a later leader. The simulation covers this
+   * case by installing copies at random times.
    */
   private void installState(SimulatedMember receiver, SimulatedMember source) {
     if (!receiver.isLeader()) {

@@ -96,10 +96,11 @@ final class SafetyChecker {
           log.lastPosition().term() <= member.vote().term(),
           () -> member.name() + " has an entry of a later term than " + member.vote());
     }
-    // Checks that each committed entry is durable on a majority, but only if the membership is
-    // fixed. During a membership change, the leader's new member list may not have reached any
-    // other member, so there is no single majority to check. In that case, only the check of Leader
-    // Completeness shows whether a committed entry can be lost.
+    // Checks that each committed entry is durable on a majority, but only in simulations with a
+    // fixed membership. During a membership change, the leader may already use a new member list
+    // that no other member has received. The members then disagree about which sets are a majority.
+    // Simulations with membership changes therefore rely on checkNewLeader, which detects a lost
+    // entry when a new leader lacks it (Leader Completeness).
     if (members.stream().allMatch(member -> member.log().recordedMembers() == null)) {
       for (long i = persistedByMajority(members) + 1; i <= lastCommitted; i++) {
         LogEntry entry = committed.get(i);

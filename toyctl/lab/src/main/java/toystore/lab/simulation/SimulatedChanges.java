@@ -81,8 +81,8 @@ final class SimulatedChanges {
 
   /**
    * Chooses the member that the leader tries to add or remove. If the leader has a learner (a
-   * future member that is catching up), usually returns the learner, so that it gets added.
-   * Otherwise returns {@code other}.
+   * future member that is still catching up), this method usually returns the learner, so that the
+   * leader completes the addition. In all other cases, it returns {@code other}.
    */
   private Member chooseMemberToChange(Raft leader, Member other) {
     Member last = leader.followers().isEmpty() ? other : leader.followers().getLast();

@@ -311,8 +311,9 @@ final class SimulatedMember {
   }
 
   /**
-   * Updates this leader's waiting linearizable reads if its member list has changed. Returns the
-   * reads that no longer have to wait, because the responses so far are a majority of the new list.
+   * Passes a changed member list to the linearizable reads that wait on this leader. Each such read
+   * waits until a majority has confirmed that this member still leads. Returns the reads that are
+   * complete because the members that have already confirmed are a majority of the new list.
    */
   List<SimulatedReads.Read> adaptReads() {
     if (!isLeader() || membersOfReads.equals(raft.members())) {
@@ -322,7 +323,10 @@ final class SimulatedMember {
     return reads.membersChanged(membersOfReads, name());
   }
 
-  /** Returns the last term in which this member was elected since its last restart, or -1. */
+  /**
+   * Returns the term in which this member most recently became the leader, or -1 if it has not been
+   * the leader since its last restart.
+   */
   long leaderTerm() {
     return leaderTerm;
   }

@@ -16,11 +16,10 @@ final class SimulatedNetwork {
    * A message in transit.
    *
    * @param number the number of messages that were sent before this one
-   * @param incarnation the restart count of the receiver's process to which the message is
-   *     addressed. If the receiver has a different restart count when the message arrives, the
-   *     message is dropped
-   * @param anyIncarnation true if the message is delivered regardless of the receiver's restart
-   *     count
+   * @param incarnation the restart count that the receiver must have when the message arrives. If
+   *     the receiver has restarted in the meantime, its count differs and the message is dropped
+   * @param anyIncarnation true if {@code incarnation} is ignored, so that the message also reaches
+   *     a restarted receiver. This is true for requests, and false for responses
    */
   record Message(
       long number,

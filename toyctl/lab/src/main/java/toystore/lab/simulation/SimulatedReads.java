@@ -79,10 +79,12 @@ final class SimulatedReads {
    * Handles an AppendEntries response that a follower has sent in the leader's term, and checks the
    * reads that this response completes.
    *
-   * <p>Each read starts a numbered round, in which a majority must respond to the leader. A
-   * response is valid only for the rounds that began before its request was sent.
+   * <p>Each read starts a numbered round, which ends when a majority has responded to the leader. A
+   * response counts toward a round only if the leader sent the corresponding request after the
+   * round began.
    *
-   * @param round the leader's latest round at the time when it sent the request
+   * @param round the number of the leader's latest round at the time when the leader sent the
+   *     request
    */
   void handleResponse(SimulatedMember leader, SimulatedMember follower, long round) {
     long counted =

@@ -28,8 +28,10 @@ import toystore.lab.simulation.RecordedWorld.Step;
  */
 public final class WorldRecorder {
   /**
-   * The maximum number of random actions for each requested step. When the simulation reaches this
-   * limit, the faults end even if fewer steps than requested were recorded.
+   * Limits how long the simulation runs with faults: it takes at most this many random actions for
+   * each step that the caller wants recorded. The limit is needed because an action without a
+   * visible effect adds no step. At the limit, the faults end even if the recording has fewer steps
+   * than requested.
    */
   private static final int MAX_ACTIONS_PER_STEP = 100;
 

@@ -25,9 +25,12 @@ final class SettingsFiles {
   private static final String HOST = "127.0.0.1";
 
   /**
-   * The port offset of the first node. A node's HTTP port is the store's port base plus the node's
-   * offset. Smaller offsets are reserved for the catalog nodes and front ends that {@link
-   * StoreConfig} adds to the listed nodes.
+   * The port offset that this class gives the first node; the further nodes get the following
+   * offsets. A node's HTTP port is the store's port base (its lowest port) plus the node's offset.
+   *
+   * <p>Smaller offsets stay free for {@link StoreConfig}. If a settings file lists fewer catalog
+   * replicas or front ends than it requests, {@code StoreConfig} adds the missing nodes and gives
+   * them offsets below this number.
    */
   private static final int MIN_PORT_OFFSET = 30;
 

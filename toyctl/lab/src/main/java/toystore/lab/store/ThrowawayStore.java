@@ -160,7 +160,8 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
       if (e.exitCode() != ExitCode.TIMED_OUT) {
         throw e;
       }
-      // A failed start stops the nodes, so only their log files can show why they were not ready.
+      // Keeps the files. The failed start has stopped the nodes, so only their log files can show
+      // why they were not ready.
       keepFiles = true;
       String why = e instanceof NotReadyException late ? late.reasons() : e.why();
       throw new ToyctlException(e.exitCode(), e.what(), why, null, e);
@@ -287,7 +288,7 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
     return leaderFinder.await(role, null, timeout).node();
   }
 
-  /** Like {@link #awaitLeaderOf}, but returns the term of that leader. */
+  /** Waits until a replica with this role is the leader, and returns that leader's Raft term. */
   public long awaitTerm(Role role, Duration timeout) throws InterruptedException {
     return Objects.requireNonNull(leaderFinder.await(role, null, timeout).term());
   }
@@ -340,9 +341,10 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
         System.err.println("toyctl: the files and logs of the store are kept in " + directory);
       }
       var _ = cluster.stop(names(), true, Deadline.in(STOP_TIMEOUT));
-      // Reports each log file in which a replica has raised the alarm that its data differ from
-      // those of the majority. An experiment's checks compare the replicas only at the end, so they
-      // would miss a false alarm during the run.
+      // Prints a warning for each log file in which a replica has reported that its data differ
+      // from those of the majority. An experiment compares the replicas only at its end. Without
+      // this warning, nobody would notice if a replica wrongly reported a difference during the
+      // run.
       for (String log : NodeLog.containing(NodeLog.directory(data), ReplicaHashes.ALARM)) {
         System.err.println("toyctl: " + log + " says that its node " + ReplicaHashes.ALARM);
       }

@@ -18,8 +18,8 @@ import toystore.settings.Role;
  * @param frontEnds the number of front ends, from 1 to 9
  * @param catalog the initial products as CSV text
  * @param seed the seed for jitter and packet loss in the network
- * @param support the means that the store must provide to inject network and disk faults. Killing
- *     or pausing a process needs none of them
+ * @param support the facilities for injecting network and disk faults that the store must set up.
+ *     An experiment that only kills or pauses processes needs no such facility
  * @param overridingClasses for each role, directories whose classes take precedence over the
  *     classes of the distribution
  */
@@ -32,7 +32,7 @@ public record ThrowawayStorePlan(
     Set<Support> support,
     Map<Role, List<Path>> overridingClasses) {
 
-  /** A means to inject faults. */
+  /** A facility that a store needs so that an experiment can inject one kind of fault. */
   public enum Support {
     /** All connections between nodes pass through proxies, which can inject network faults. */
     NETWORK_FAULTS,

@@ -18,8 +18,9 @@ public final class FileTemplate {
   /**
    * Creates a template. The file is not made until the first call of {@link #at}.
    *
-   * @param suffix the suffix that {@code maker} appends to a path to form the name of the file
-   * @param maker creates the file for the path that it receives
+   * @param suffix the file extension that {@code maker} appends to the path that it receives, such
+   *     as {@code .mv.db} for an H2 file
+   * @param maker creates the original file, at the given path plus the suffix
    */
   public FileTemplate(String suffix, Consumer<Path> maker) {
     this.suffix = suffix;

@@ -26,8 +26,9 @@ public final class SimulatedDisk {
    *
    * @param files the file at each path; the value is null for a directory
    * @param changed the directory in which the change was made
-   * @param dropped whether a sync of that directory has failed since the change. Another sync then
-   *     does not make the change durable, unless the same directory has been changed again
+   * @param dropped whether a sync of that directory has failed since the change. Retrying the sync
+   *     does not make such a change durable. It becomes durable only when a newer directory change
+   *     is synced
    */
   private record Names(
       Map<String, @Nullable SimulatedFile> files, String changed, boolean dropped) {
@@ -72,9 +73,11 @@ public final class SimulatedDisk {
   }
 
   /**
-   * Lets the given number of syncs succeed, and makes all later syncs fail. Like Linux, the disk
-   * marks the dirty pages of a failed sync as clean. Reads still return the new content of these
-   * pages, but a later successful sync does not write them.
+   * Lets the given number of syncs succeed, and makes all later syncs fail.
+   *
+   * <p>When a sync fails, the disk marks the file's dirty pages as clean without writing them, as
+   * Linux does. Reads still return the new content of these pages. But even a sync that succeeds
+   * after {@link #endFailures} does not make that content durable.
    */
   public synchronized void failSyncsAfter(int successful) {
     syncsBeforeFailure = successful;

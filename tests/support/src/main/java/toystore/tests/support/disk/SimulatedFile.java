@@ -106,7 +106,7 @@ final class SimulatedFile {
       int chunkLength = Math.min(from.length - done, PAGE_BYTES - at % PAGE_BYTES);
       byte[] page = cached.page(number);
       // Skips the copy if a whole page is overwritten with the content that it already has. This is
-      // common, because most writes of whole pages write zeros over zeros.
+      // common, because most whole-page writes put zeros into a page that contains only zeros.
       if (!Arrays.equals(page, 0, chunkLength, from, done, done + chunkLength)
           || chunkLength < PAGE_BYTES) {
         page = page.clone();

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A path on a {@link SimulatedDisk}.
  *
- * @param path a path with the same text in the default file system. This record delegates
- *     operations on names, such as {@code resolve}, to it, and never accesses the real disk
+ * @param path a path with the same text in the default file system. It is used only for operations
+ *     on the text of the path, such as {@code resolve}, so the real disk is never accessed
  */
 record SimulatedPath(SimulatedFileSystem fileSystem, Path path) implements Path {
   private SimulatedPath of(Path other) {

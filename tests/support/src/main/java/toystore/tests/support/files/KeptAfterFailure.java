@@ -15,14 +15,18 @@ import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 
 /**
- * Deletes a test's directory only if the test has passed, as JUnit can do with its own temporary
- * directories. A test closes its store before JUnit knows the result, so this listener postpones
- * the deletion until the test has finished. JUnit loads this class through {@code ServiceLoader}.
+ * A JUnit listener that deletes a test's directory if the test passes, and keeps the directory for
+ * debugging if the test fails. JUnit offers the same only for its own temporary directories.
+ *
+ * <p>A test closes its store, and asks for the deletion of the store's directory, before JUnit
+ * knows the test's result. So this listener postpones the deletion until the test has finished.
+ * JUnit loads this class through {@code ServiceLoader}.
  */
 public final class KeptAfterFailure implements TestExecutionListener {
   /**
-   * The directories that this thread has passed to {@link #delete}, and that wait for the result of
-   * the running test, test class or test run. The value is null on a thread that runs no tests.
+   * The directories that the current thread has passed to {@link #delete} and that are not deleted
+   * yet. They are deleted or kept when JUnit next reports a result on this thread, for a test, a
+   * test class or the whole run. The value is null on a thread that runs no tests.
    */
   private static final ThreadLocal<List<Path>> PENDING_DELETIONS = new ThreadLocal<>();
 
@@ -44,9 +48,11 @@ public final class KeptAfterFailure implements TestExecutionListener {
   }
 
   /**
-   * Returns a resource that saves the nodes' log files when it is closed. The copies are kept only
-   * if the test fails. Use it for a store that deletes its own directory, and close it before the
-   * store.
+   * Returns a resource whose {@code close} method copies the nodes' log files to a temporary
+   * directory. The copies are kept only if the test fails.
+   *
+   * <p>Use this method for a store that deletes its own directory when it is closed. Close the
+   * returned resource before you close the store.
    *
    * @param data the store's data directory
    */

@@ -41,8 +41,9 @@ public final class EventReader implements AutoCloseable {
     if (headers.length > 0) {
       request.headers(headers);
     }
-    // Limits only the wait for the response headers, with a timeout on the future. A timeout in the
-    // request would end the stream, because since JDK 26 it also covers the body.
+    // Limits only the wait for the response headers, by putting the timeout on the future. A
+    // timeout set with HttpRequest.Builder.timeout would cut off the event stream, because since
+    // JDK 26 that timeout also covers reading the response body.
     try {
       this.response =
           client

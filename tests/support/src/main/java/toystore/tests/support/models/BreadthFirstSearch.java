@@ -26,8 +26,8 @@ public final class BreadthFirstSearch<S extends ModelState<S>> {
    * The result of a search.
    *
    * @param states the number of states that were found
-   * @param violation the steps that lead to a violation, one for each line, followed by the
-   *     violation; null if no state violates an invariant
+   * @param violation a text that lists the steps from the start state to a violation, one step per
+   *     line, and then describes the violation; null if no state violates an invariant
    */
   public record Result(int states, @Nullable String violation) {}
 
@@ -73,7 +73,10 @@ public final class BreadthFirstSearch<S extends ModelState<S>> {
     return new Result(seen.size(), null);
   }
 
-  /** Adds the successors of one state to the search, and numbers these successors from 0. */
+  /**
+   * Receives the successors of one state and adds them to the search. It gives each successor its
+   * index: 0 for the first successor of this state, 1 for the second, and so on.
+   */
   private final class Adder implements Consumer<S> {
     private final int predecessor;
     private int index;

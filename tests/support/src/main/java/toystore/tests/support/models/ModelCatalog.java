@@ -3,10 +3,12 @@ package toystore.tests.support.models;
 import java.util.Arrays;
 
 /**
- * A simplified model of how the catalog grants, settles and releases holds. The model has one
- * product, and each hold is for one unit. The tests of the order module use this model to explore
- * the purchase protocol. The tests of the catalog module compare the production code with this
- * model.
+ * A simplified model of how the catalog grants holds, and later settles them (the units are sold)
+ * or releases them (the units go back on sale). The model has one product, and each hold is for one
+ * unit.
+ *
+ * <p>The tests of the order module use this model to explore all states of the purchase protocol.
+ * The tests of the catalog module compare the production code with this model.
  */
 public final class ModelCatalog {
   /** The answer to a request for a hold. */
@@ -124,8 +126,9 @@ public final class ModelCatalog {
   }
 
   /**
-   * Makes the catalog forget a hold that was settled or released. Tests use this as a deliberate
-   * bug that their search of the model's states must find.
+   * Resets a settled or released hold to {@code NEVER_MADE}, so that the catalog could grant it
+   * again. This is a deliberate bug. Tests use it to show that their search of the model's states
+   * detects the bug.
    */
   public void forget(int hold) {
     if (holds[hold] == Status.SETTLED || holds[hold] == Status.RELEASED) {

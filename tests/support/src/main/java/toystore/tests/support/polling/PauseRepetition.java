@@ -56,7 +56,8 @@ final class PauseRepetition implements TestTemplateInvocationContextProvider {
     @Override
     public void beforeEach(ExtensionContext test) {
       Watch watch = new Watch();
-      // After the test, JUnit closes all values in this extension store, which stops the thread.
+      // After the test, JUnit closes all values in its ExtensionContext.Store. Closing the Watch
+      // stops the thread that is started below.
       test.getStore(NAMESPACE).put(Watch.class, watch);
       Thread.ofPlatform().daemon().name("pause-watch").start(watch::run);
     }

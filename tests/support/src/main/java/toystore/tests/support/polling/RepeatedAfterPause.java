@@ -10,10 +10,12 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * Replaces {@code @Test} on a test that is valid only if no process is paused, for example a test
- * that a group keeps its leader. If the test fails after this JVM was paused, the test runs once
- * more, and only the second result is used. Use this annotation only if the real timeouts are the
- * subject of the test.
+ * Replaces {@code @Test} on a timing-sensitive test that can fail just because the machine has
+ * paused the test's processes. An example is a test that checks that a Raft group keeps its leader.
+ *
+ * <p>If the test fails, and this JVM was paused during the test, the test runs once more and only
+ * the second result is used. Use this annotation only on tests whose purpose is to check the
+ * store's real timeouts.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)

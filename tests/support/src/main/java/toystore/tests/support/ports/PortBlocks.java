@@ -80,9 +80,10 @@ final class PortBlocks {
   /**
    * Returns whether a socket can bind to this port.
    *
-   * <p>The test socket does not listen. If another thread starts a process meanwhile, that process
-   * briefly holds a copy of the socket. A listening copy would prevent the caller from binding to
-   * the port.
+   * <p>The check binds a client socket instead of a listening {@code ServerSocket}. If another
+   * thread starts a child process during the check, the child briefly inherits the socket. An
+   * inherited listening socket would keep the port occupied after this method returns, so the
+   * caller could not bind to the port.
    */
   private static boolean isFree(int port) {
     try (Socket socket = new Socket(Proxy.NO_PROXY)) {

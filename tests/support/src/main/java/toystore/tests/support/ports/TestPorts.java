@@ -9,8 +9,8 @@ import java.net.ServerSocket;
  * it again on the same port. The ports are below the ephemeral range, from which operating systems
  * take ports for outgoing connections.
  *
- * <p>Each test JVM reserves one region (a range of ports). To mark the region as taken, the JVM
- * listens on its first port until the JVM exits.
+ * <p>Each test JVM reserves one region (a range of ports). To show other JVMs that the region is
+ * taken, the JVM listens on the region's first port until the JVM exits.
  */
 public final class TestPorts {
   private static final int FIRST_REGION = 13_000;

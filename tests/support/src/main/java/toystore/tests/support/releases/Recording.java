@@ -120,7 +120,8 @@ public final class Recording {
   /**
    * Consumes the next line of the recorded file and returns its bytes, without consuming an
    * expected value. A test calls this method for a line that has no entry in the {@code .values}
-   * file, because the test derives the line's expected content from earlier values.
+   * file. For example, the line may contain a second encoding of a value that the test has already
+   * read.
    */
   public byte[] nextBytes() {
     String line = lines.remove().replaceFirst("^[a-z]+ ", "");

@@ -16,15 +16,17 @@ import org.jspecify.annotations.Nullable;
  * is printed with the names and values of its fields, even of fields that its {@code toString}
  * omits.
  *
- * <p>A field that is null is left out. So is a boolean field that is false and has the annotation
- * {@code @Added}, which marks fields that a later release has added. The text of an old value
- * therefore stays the same when its record gets an optional field.
+ * <p>Two kinds of fields are left out: fields that are null, and boolean fields that are false and
+ * have the annotation {@code @Added}. That annotation marks fields that a later release has added
+ * to a record. Because these fields are left out, the expected text of a value from an old release
+ * stays the same when its record gets a new optional field.
  */
 final class ValueText {
   /**
-   * The names of methods whose results are printed like fields, because these results must stay the
-   * same in later releases. {@code key()} returns the digest by which the store recognises a
-   * repeated request, and {@code text()} returns the code on a ticket.
+   * The names of additional methods whose results are printed like fields, if a record has these
+   * methods. Printing the results makes the tests check that later releases compute the same
+   * results. {@code key()} returns the digest by which the store recognises a repeated request, and
+   * {@code text()} returns the code on a ticket.
    */
   private static final List<String> COMPUTED = List.of("key", "text");
 
@@ -59,9 +61,11 @@ final class ValueText {
   }
 
   /**
-   * Returns whether a field is a boolean with the annotation {@code @Added}. The annotation is
-   * recognised by its name. This module cannot import it from the store's protocol module, because
-   * the tests of the Raft engines depend on this module.
+   * Returns whether a field is a boolean with the annotation {@code @Added}.
+   *
+   * <p>This method compares the annotation's name instead of importing the annotation from the
+   * store's protocol module. The tests of the Raft engines use this test-support module, so an
+   * import would make them depend on the store's protocol.
    */
   private static boolean isAddedFlag(Method accessor) {
     return accessor.getReturnType() == boolean.class

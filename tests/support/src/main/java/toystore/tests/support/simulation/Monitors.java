@@ -7,9 +7,11 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements the monitors of {@code synchronized} for a {@link Simulation}. The JVM's own monitors
- * would make the order of threads unrepeatable, because the JDK uses an internal thread, which the
- * simulation does not control, to wake a virtual thread that waits for a monitor.
+ * Implements the monitors of {@code synchronized} for a {@link Simulation}.
+ *
+ * <p>The simulation cannot use the JVM's own monitors. When a virtual thread waits for such a
+ * monitor, an internal thread of the JDK wakes it. The simulation does not control that internal
+ * thread, so the simulated threads would run in an unrepeatable order.
  */
 final class Monitors {
   private static final class Monitor {

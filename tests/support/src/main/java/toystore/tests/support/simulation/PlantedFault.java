@@ -57,9 +57,9 @@ public final class PlantedFault {
   /**
    * Returns the new text of each changed file, by path. Compiles nothing.
    *
-   * @throws IllegalStateException if a file is missing, or does not contain the text to replace
-   *     exactly once. This is not an {@link AssertionError}, because a test could mistake that
-   *     error for a check that has detected the fault
+   * @throws IllegalStateException if a file is missing, or if the text to replace does not occur
+   *     exactly once in the file. An {@link AssertionError} would be wrong here, because a test
+   *     that plants a fault takes an {@code AssertionError} as the sign that the fault was detected
    */
   public Map<String, String> changedSources() throws IOException {
     Map<String, String> texts = new LinkedHashMap<>();

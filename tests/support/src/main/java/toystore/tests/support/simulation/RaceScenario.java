@@ -18,9 +18,11 @@ public abstract class RaceScenario implements LongFunction<Simulation> {
   }
 
   /**
-   * The simulated time within which all actors of a {@link #race} must end. The timeouts and
-   * heartbeat intervals in the scenarios are much longer. So a thread that has missed a wake-up
-   * cannot be woken by a timer in time, which would hide the bug.
+   * The simulated time within which all actors of a {@link #race} must end.
+   *
+   * <p>The limit is much shorter than the timeouts and heartbeat intervals in the scenarios. A lost
+   * wake-up therefore makes the run fail. With a longer limit, a timeout or heartbeat could wake
+   * the stuck thread and hide the bug.
    */
   private static final long LIMIT_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
 

@@ -65,7 +65,10 @@ final class Replacements {
           "java.util.concurrent.ThreadLocalRandom",
           Set.of("current"));
 
-  /** No simulated class may call these methods. */
+  /**
+   * The JDK methods that no simulated class may call. The simulation has no replacement for them,
+   * and cannot control their results or their timing.
+   */
   private static final Set<String> REFUSED =
       Set.of(
           "java.lang.System.currentTimeMillis",

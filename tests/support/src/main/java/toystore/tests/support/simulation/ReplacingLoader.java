@@ -56,8 +56,9 @@ public class ReplacingLoader extends ClassLoader {
 
   @Override
   protected final Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-    // The package with TestPorts is never copied. Each copy of that class would reserve another of
-    // the few port ranges that test JVMs can use.
+    // Always leaves the package of TestPorts to the parent class loader. TestPorts reserves a range
+    // of ports when it is initialized, and only a few such ranges exist for all test JVMs. Each
+    // further copy of the class would use up another range.
     if (loaded.stream().noneMatch(name::startsWith)
         || name.startsWith("toystore.tests.support.ports.")) {
       return super.loadClass(name, resolve);

@@ -100,7 +100,7 @@ public final class SimulatedJdk {
    * Replaces {@link Condition#awaitNanos}, with a timeout on the simulated clock. The caller must
    * hold the lock of the condition.
    */
-  @SuppressWarnings("WaitNotInLoop") // the caller loops
+  @SuppressWarnings("WaitNotInLoop") // the caller calls this method in a loop
   public static long awaitNanos(Condition condition, long nanos) throws InterruptedException {
     Simulation simulation = Simulation.current();
     long end = simulation.now() + nanos;
@@ -179,8 +179,9 @@ public final class SimulatedJdk {
     }
 
     /**
-     * Cancels the timer. If the timer has already fired, clears the thread's interrupt flag, which
-     * is still set if the blocking call returned normally.
+     * Cancels the timer. If the timer has already fired, this method also clears the thread's
+     * interrupt flag. The timer's interrupt leaves that flag set if the blocking call returned
+     * normally instead of throwing {@code InterruptedException}.
      */
     private void cancel() {
       timer.cancel();

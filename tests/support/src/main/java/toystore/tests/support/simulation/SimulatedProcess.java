@@ -13,8 +13,9 @@ public final class SimulatedProcess {
   final Thread.Builder threads;
 
   /**
-   * The tasks that resume the threads that became runnable while this process was suspended. They
-   * are scheduled when the suspension ends.
+   * The threads that are ready to run but must wait because this process is suspended. Each element
+   * is a task that resumes one virtual thread. The simulation schedules these tasks when the
+   * suspension ends.
    */
   final List<Runnable> suspendedTasks = new ArrayList<>();
 

@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
  * which thread runs next and when each event happens, so the same seed repeats the same run.
  */
 public final class Simulation {
-  /** Test classes that run simulations need a {@code @ResourceLock} with this name. */
+  /**
+   * The name of the JUnit {@code @ResourceLock} that every test class needs if it runs simulations.
+   * The lock ensures that only one simulation runs in the JVM at a time.
+   */
   public static final String LOCK = "simulation";
 
   /**
@@ -88,9 +91,10 @@ public final class Simulation {
   private int begunThreads;
 
   /**
-   * How long the thread that is yielding in {@link #pause} must wait before it may run again, or 0
-   * if no thread is doing so. This field passes the duration to {@code ready()}, which the yield
-   * calls.
+   * The length of the pause that the current thread is about to take, or 0 if no pause is
+   * beginning. {@link #pause} sets this field and calls {@code Thread.yield()}. The JDK then passes
+   * the yielding thread to {@code ready()}, which reads this field and delays the thread by that
+   * time.
    */
   private long pauseNanos;
 
@@ -301,7 +305,7 @@ public final class Simulation {
   }
 
   /** Sometimes yields to other threads, to model that a kernel can preempt a thread at any time. */
-  @SuppressWarnings("ThreadPriorityCheck") // the scheduler of this class runs a random thread next
+  @SuppressWarnings("ThreadPriorityCheck") // the yield makes this simulation pick a random thread
   void maybePreempt() {
     if (preemptionsPer1000 > 0 && random.nextInt(1000) < preemptionsPer1000) {
       Thread.yield();
@@ -310,9 +314,10 @@ public final class Simulation {
 
   /**
    * Sometimes pauses the current thread briefly before it accesses shared data, as a kernel does if
-   * other threads need the processor. Scheduled events can happen during the pause. This is ten
-   * times less likely than a preemption before a lock, because accesses are much more frequent than
-   * lock acquisitions.
+   * other threads need the processor. Scheduled events can happen during the pause.
+   *
+   * <p>The probability of a pause is a tenth of the probability that {@link #preempt} sets for lock
+   * acquisitions, because accesses are much more frequent than lock acquisitions.
    */
   static void maybePreemptAtAccess() {
     Simulation simulation = current;
@@ -329,14 +334,15 @@ public final class Simulation {
   /**
    * Pauses the current thread for the given virtual time, by yielding instead of parking.
    *
-   * <p>Parking could consume the permit from another thread's {@code unpark}, which the simulated
-   * code still needs. An additional {@code unpark} could restore the permit, but would hide lost
-   * wake-ups in the simulated code.
+   * <p>Parking would interfere with the simulated code. Another thread may already have called
+   * {@code unpark} for this thread, and parking here would consume that permit, so the simulated
+   * code would miss its wake-up. Calling {@code unpark} after every pause would avoid this, but the
+   * extra permits would hide real lost wake-ups in the simulated code.
    *
-   * <p>In a static initializer, the JVM pins a virtual thread to its carrier thread, so the thread
-   * continues without a pause.
+   * <p>This method has no effect inside a static initializer. The JVM pins a virtual thread to its
+   * carrier thread there, so the thread cannot yield.
    */
-  @SuppressWarnings("ThreadPriorityCheck") // the yield hands this thread to ready()
+  @SuppressWarnings("ThreadPriorityCheck") // the yield calls ready(), which delays the thread
   private void pause(long nanos) {
     pauseNanos = nanos;
     Thread.yield();

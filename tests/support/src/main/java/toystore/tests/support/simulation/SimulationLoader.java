@@ -138,8 +138,10 @@ public final class SimulationLoader extends ReplacingLoader {
       Replacements.requireAllowedToCreate(owner, type);
       code.invokespecial(Replacements.ofCreated(owner), name, type);
     } else if (Replacements.isThreadBuilder(owner)) {
-      // Casts the receiver, which is below the argument on the stack, to SimulatedThreadBuilder. A
-      // builder that was passed in as a method parameter is still declared as Thread.Builder.
+      // Casts the receiver of the call to SimulatedThreadBuilder. The receiver is below the
+      // argument on the operand stack, which is why the two are swapped. The cast is needed if the
+      // builder came from a method parameter, because this loader leaves the declared type of such
+      // a parameter as Thread.Builder.
       if (type.parameterCount() == 1) {
         code.swap().checkcast(Replacements.THREAD_BUILDER).swap();
       }

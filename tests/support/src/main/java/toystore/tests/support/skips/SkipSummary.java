@@ -23,8 +23,8 @@ final class SkipSummary {
   static final String FILE = "target/skipped-tests.tsv";
 
   /**
-   * The maximum depth of the search for {@link #FILE} below the root of the repository. It reaches
-   * the file in a module such as {@code services/lib/node}.
+   * The maximum depth of the search for {@link #FILE}, counted from the root of the repository.
+   * This depth is enough for a nested module such as {@code services/lib/node}.
    */
   private static final int DEPTH = 5;
 

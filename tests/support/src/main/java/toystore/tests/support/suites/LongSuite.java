@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import org.junit.jupiter.api.Tag;
 
 /**
- * The annotations that assign long-running tests to suites. Each long test has one of them. {@code
- * .ci/run long NAME} runs one suite.
+ * The annotations that assign long-running tests to suites. Each long test has one of these
+ * annotations. The command {@code .ci/run long NAME} runs one suite.
  */
 public final class LongSuite {
   /**
@@ -32,8 +32,8 @@ public final class LongSuite {
   }
 
   /**
-   * The suite of state-space searches and simulations. It includes the tests that insert deliberate
-   * bugs to show that these methods find them.
+   * The suite of state-space searches and simulations. It also contains tests that insert
+   * deliberate bugs, to show that the searches and simulations detect these bugs.
    */
   @Tag("long")
   @Tag("models")
@@ -96,8 +96,8 @@ public final class LongSuite {
   public @interface Rescues {}
 
   /**
-   * The suite that tests the web pages, and the reverse proxy, event streams and rules on which the
-   * pages rely.
+   * The suite that tests the web pages in real browsers. It also tests features that the pages use:
+   * the reverse proxy, the event streams, and the store's rules for products and pools.
    */
   @Tag("long")
   @Tag("browsers")
