@@ -131,8 +131,8 @@ public final class ChaosExperiment implements AutoCloseable {
   }
 
   /**
-   * Waits until the clients have received, on average, {@code perClient} more acknowledgements of
-   * purchases each.
+   * Waits until the store has acknowledged further purchases: {@code perClient} times the number of
+   * clients.
    */
   public void awaitPurchases(int perClient) throws InterruptedException {
     long goal = monitor.acknowledgements().count() + (long) perClient * clients;
@@ -169,8 +169,8 @@ public final class ChaosExperiment implements AutoCloseable {
   }
 
   /**
-   * Starts every node that is not running. Throws if a node does not start, because the checkers
-   * would otherwise wait for that node for hours.
+   * Starts every node that is not running. Throws if a node does not start, because the final
+   * checks would otherwise wait for that node for hours.
    */
   void startEndedNodes() throws InterruptedException {
     store.start(store.names().stream().filter(node -> !store.isRunning(node)).toList());
@@ -185,9 +185,9 @@ public final class ChaosExperiment implements AutoCloseable {
   }
 
   /**
-   * Does the same as {@link #finish()}, with another time limit for each step of the check. An
-   * experiment that expects a broken promise should not wait long for a replica that never catches
-   * up.
+   * Does the same as {@link #finish()}, but with the given time limit for each step of the check.
+   * An experiment that expects the store to break a promise should pass a short limit, so that the
+   * check does not wait long for a replica that never catches up.
    */
   public PromiseReport finish(Duration stepTimeout) throws InterruptedException {
     if (!workload.stop(TIMEOUT)) {

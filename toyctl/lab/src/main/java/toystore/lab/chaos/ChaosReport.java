@@ -15,8 +15,9 @@ import toystore.lab.report.ReportPage.Section;
 /**
  * The result of {@code toyctl chaos}.
  *
- * @param effects the failed and slow requests that each fault caused, in the order of the injection
- * @param impossible the kinds of faults that this machine does not support
+ * @param effects the failed and slow requests that each fault caused, in the order in which the
+ *     faults were injected
+ * @param impossible the kinds of faults that cannot be injected on the local machine
  * @param halts the number of times that a node halted because of a fault and was started again
  * @param electionsBesideNeighbours the number of leader elections during the fault "busy
  *     neighbours", in which other processes compete for the CPU, or null if that fault was not
@@ -24,6 +25,7 @@ import toystore.lab.report.ReportPage.Section;
  * @param purchases the latency of purchases, from the first attempt to the acknowledgement
  * @param errors the number of responses with status 503
  * @param disturbances the number of requests without a response
+ * @param proof the results of checking the store's promises (see docs/internals/correctness.md)
  * @param chart a chart of the purchases during the run
  */
 record ChaosReport(

@@ -46,8 +46,9 @@ public final class ChaosRun {
   private static final int SHORTEST_VISIBLE_GAP_MS = 400;
 
   /**
-   * How long a healed fault can still make requests fail. The run waits this long before the fault
-   * "busy neighbours", during which any failed request is a violation.
+   * How long a healed fault can still make requests fail. The run waits this long before it injects
+   * the fault "busy neighbours", in which other processes compete for the CPU. During that fault
+   * any failed request is a violation, so the effects of the previous fault must have ended.
    */
   private static final Duration AFTERMATH = Duration.ofSeconds(5);
 
@@ -180,7 +181,8 @@ public final class ChaosRun {
       experiment.endEarly();
     } catch (IOException | ToyctlException e) {
       if (Thread.currentThread().isInterrupted()) {
-        // The interrupt has made a write or a connection fail.
+        // The exception is not a failure of the store. This thread was interrupted, for example by
+        // Ctrl-C, and the interrupt made a write or a connection fail.
         experiment.endEarly();
         return;
       }

@@ -23,7 +23,8 @@ public final class CrashDemo {
   private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(60);
 
   /**
-   * The average number of acknowledgements per client after which the load is considered steady.
+   * The number of acknowledged purchases per client for which the demo waits before a kill and
+   * after a restart. After so many purchases, it considers the load steady.
    */
   private static final int STEADY = 5;
 
@@ -44,8 +45,10 @@ public final class CrashDemo {
 
   /**
    * Kills and restarts the node {@code target} the given number of times. Before each kill, this
-   * method waits until the load is steady and the previously killed node has caught up. It does not
-   * wait for a transfer of leadership to end, so a kill can happen during such a transfer.
+   * method waits until the load is steady and the previously killed node has caught up.
+   *
+   * <p>A leader transfers its leadership to a restarted replica that has a higher id. This method
+   * does not wait for such a transfer to end, so the next kill can happen during the transfer.
    *
    * @param listener receives each line of the timeline
    */
@@ -104,7 +107,8 @@ public final class CrashDemo {
       if (!Thread.currentThread().isInterrupted()) {
         throw e;
       }
-      // The interrupt has made a write or a connection fail.
+      // The exception is not a failure of the store. This thread was interrupted, for example by
+      // Ctrl-C, and the interrupt made a write or a connection fail.
       experiment.endEarly();
     }
   }

@@ -63,9 +63,9 @@ final class DiskFaultKinds {
   }
 
   /**
-   * Returns the kind of fault in which fsync fails and the unsynced data are lost. It needs a node
-   * that has its own file system and has also loaded the {@link DiskFaultShim} library. Returns an
-   * empty list if no node has both.
+   * Returns a list with the one kind of fault in which fsync fails and the unsynced data are lost.
+   * This fault needs a node that has its own file system and has also loaded the {@link
+   * DiskFaultShim} library. The list is empty if no node meets both conditions.
    */
   List<FaultKind> ofBoth(Map<String, LoopDisk> disks, Map<String, DiskFaultShim> libraries) {
     List<String> nodes = disks.keySet().stream().filter(libraries::containsKey).sorted().toList();

@@ -12,8 +12,9 @@ final class NetworkFaultKinds {
   private static final Duration MAX_DELAY = Duration.ofMillis(200);
 
   /**
-   * The longest delay of a message in the fault "late messages". The value is based on an observed
-   * case in which TCP delivered a message 27 s after it was written.
+   * The longest extra delay in the fault "late messages". That fault cuts the order leader off, and
+   * delivers the held-back messages only some time after the cut has ended. The value is based on
+   * an observed case in which TCP delivered a message 27 s after it was written.
    */
   private static final Duration MAX_LATE = Duration.ofSeconds(30);
 

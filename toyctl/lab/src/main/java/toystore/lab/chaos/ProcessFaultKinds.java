@@ -10,8 +10,8 @@ import toystore.settings.Role;
 /** The kinds of faults that affect processes: kills, pauses and resource limits. */
 final class ProcessFaultKinds {
   /**
-   * If the name of a fault begins with this text, several clients repeat the same purchases during
-   * the fault.
+   * The prefix of the name of each fault that includes a retry storm. During such a fault, several
+   * clients send the same purchases with the same keys at the same time.
    */
   static final String RETRY_STORM = "retry storm";
 

@@ -104,9 +104,9 @@ public record PromiseReport(
       boolean soleClients,
       Duration timeout)
       throws InterruptedException {
-    // Take the snapshot of the acknowledged orders before the verifier appends its fence, the log
-    // entry up to which it compares the replicas. Then every order that the audit expects precedes
-    // the fence in the order log.
+    // The audit expects the orders that are acknowledged at this time. Create it before the
+    // verifier appends its fence to the order log. The replicas are read only up to that fence, so
+    // every expected order must precede it.
     AcknowledgedOrders.Audit audit = monitor.ledger().audit(soleClients);
     Verifier verifier = new Verifier(config, client, timeout);
     VerifyReport report = verifier.verify();

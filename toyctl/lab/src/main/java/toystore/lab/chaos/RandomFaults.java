@@ -14,8 +14,8 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
 /**
- * Generates random faults of all kinds that this machine supports. The same seed generates the same
- * sequence of faults.
+ * Generates random faults of all kinds that the local machine supports. The same seed generates the
+ * same sequence of faults.
  */
 public final class RandomFaults {
   static final String BUSY_NEIGHBOURS = "busy neighbours";
@@ -24,11 +24,11 @@ public final class RandomFaults {
    * The kinds of faults that a run uses.
    *
    * <p>The fault "busy neighbours" runs endless loops that slow down the whole machine, so a run
-   * uses it only on request. To request it, set {@code neighbours}, or add a text to {@code only}
-   * that matches its name and the name of no other kind.
+   * uses it only on request. To request it, set {@code neighbours}. Alternatively, put a text such
+   * as "busy" into {@code only}; the text must not occur in the name of any other kind.
    *
-   * @param only texts that select each kind whose name contains one of them; an empty list selects
-   *     all kinds except the busy neighbours
+   * @param only parts of names. A kind is selected if its name contains one of them. An empty list
+   *     selects all kinds except "busy neighbours"
    * @param neighbours the number of endless loops, or null for the default, which depends on the
    *     number of cores
    */
@@ -56,7 +56,8 @@ public final class RandomFaults {
   private final List<String> unsupported = new ArrayList<>();
 
   /**
-   * Collects the kinds of faults that this machine supports, and applies the selection to them.
+   * Collects the kinds of faults that the local machine supports, and keeps the selected kinds for
+   * the run.
    *
    * @param longest the longest duration of a fault
    */
@@ -140,7 +141,7 @@ public final class RandomFaults {
     return selected;
   }
 
-  /** Returns the kinds of faults that this machine does not support, with the reasons. */
+  /** Returns the kinds of faults that the local machine does not support, with the reasons. */
   List<String> unsupported() {
     return List.copyOf(unsupported);
   }

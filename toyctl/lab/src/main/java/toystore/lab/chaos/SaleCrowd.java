@@ -157,8 +157,9 @@ final class SaleCrowd {
     }
     int turn = turnsBegun.getAndIncrement();
     try {
-      // The sale must end, so every buyer pays after a certain number of turns. A basket has about
-      // two seats, so by then the turns have reserved about 1.3 times the seats of the hall.
+      // The hall must sell out for the demo to end. So once the number of turns exceeds 60 % of the
+      // number of seats, every buyer who gets a turn pays. A basket has about two seats, so the
+      // earlier turns have together reserved about 1.3 times the seats of the hall.
       boolean reliable = turn > seats * 6 / 10;
       Shopper.Fate fate =
           reliable || random.nextBoolean() ? Shopper.Fate.PAYS : Shopper.Fate.any(random);

@@ -39,9 +39,9 @@ public final class SaleDemo {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
   /**
-   * The number of buyers from which the demo kills leaders in every phase. A smaller sale ends too
-   * soon for so many kills. It has only the two kills at the opening, and one kill during the
-   * admission.
+   * The smallest number of buyers with which the demo kills leaders in every phase of the sale.
+   * With fewer buyers, the sale ends too soon for so many kills. The demo then kills only two
+   * leaders at the opening, and one leader during the admission.
    */
   private static final int BUYERS_FOR_MORE_KILLS = 2_000;
 
@@ -130,8 +130,9 @@ public final class SaleDemo {
       }
       PromiseReport proof =
           PromiseReport.of(store.config(), store.client(), monitor, true, TIMEOUT)
-              // Use the totals of the hall, so that the report counts seats and not tickets. A
-              // family ticket takes several seats.
+              // Take the reserved and sold units from the totals of the hall's pool, so that the
+              // report counts seats and not tickets. The two differ, because a family ticket takes
+              // several seats.
               .with(
                   new CheckoutLedger.Totals(
                       checkouts.events(),
@@ -259,8 +260,9 @@ public final class SaleDemo {
   }
 
   /**
-   * Scans all tickets for admission, and kills leaders meanwhile. Looks up each leader before it
-   * starts the next batch of scans, so that the kill happens in the middle of that batch.
+   * Scans all tickets for admission in batches, and kills one leader during each batch. Finding a
+   * leader takes time, so this method finds the leader before it starts the batch. The kill then
+   * happens while the batch is still running.
    */
   private TicketLedger.Totals admit(Violations violations, long seed)
       throws IOException, InterruptedException {

@@ -17,12 +17,13 @@ import toystore.sell.draw.DrawCheck;
 /**
  * The result of a {@link SaleDemo}.
  *
- * @param tickets the number of seats in the hall. The samples, and the reserved and sold units in
- *     {@code proof}, also count seats
- * @param openingMs the scheduled opening of the sale, in milliseconds since the start of the demo
+ * @param tickets the number of seats in the hall. The figures in {@code samples}, and the reserved
+ *     and sold units in {@code proof}, are also numbers of seats and not of tickets
  * @param killsMs the time of each kill, in milliseconds since the start of the demo
- * @param draw the result of checking in the feed that the turns followed the random draw of the
- *     queue. {@code toyctl pool draw} makes the same check
+ * @param proof the results of checking the store's promises (see docs/internals/correctness.md)
+ * @param openingMs the scheduled opening of the sale, in milliseconds since the start of the demo
+ * @param draw the result of a check that reads the feed and verifies that the waiting checkouts got
+ *     their turns in the sequence of the draw. {@code toyctl pool draw} makes the same check
  */
 public record SaleReport(
     long seed,

@@ -76,12 +76,12 @@ public final class AcknowledgedOrders {
   }
 
   /**
-   * Begins a comparison with the order log. The order log must contain all purchases that are
-   * acknowledged when this method is called. The caller must therefore not read its rows before
-   * this call.
+   * Begins a comparison with the order log. The comparison expects every purchase that has been
+   * acknowledged before this call. The caller must therefore read the rows of the order log after
+   * this call, because rows that were read earlier could lack the newest of these purchases.
    *
-   * @param soleClients whether only the recorded clients buy products in the store; if so, each row
-   *     must belong to a recorded purchase
+   * @param soleClients whether the clients that report to this object are the only buyers in the
+   *     store; if so, each row must belong to a recorded purchase
    */
   public Audit audit(boolean soleClients) {
     return new Audit(new HashMap<>(acknowledged), soleClients);

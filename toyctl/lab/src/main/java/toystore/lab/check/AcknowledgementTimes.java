@@ -123,8 +123,8 @@ public final class AcknowledgementTimes {
   }
 
   /**
-   * Divides a window of time into steps of equal length. The last step ends after {@code toNanos},
-   * so that it contains this time.
+   * Divides a window of time into steps of equal length, and returns a summary of the purchases
+   * that were acknowledged in each step. The last step is the one that contains {@code toNanos}.
    */
   public synchronized List<Step> steps(long fromNanos, long toNanos, Duration length) {
     List<Step> steps = new ArrayList<>();

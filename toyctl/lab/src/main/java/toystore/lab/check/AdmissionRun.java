@@ -89,8 +89,9 @@ public final class AdmissionRun implements AutoCloseable {
   }
 
   /**
-   * Waits for the scanners, and checks that there are as many admissions as valid tickets.
-   * Comparing the numbers is enough, because the ledger detects each admission that breaks a rule.
+   * Waits for the scanners, and checks that there are as many admissions as valid tickets. The
+   * {@link TicketLedger} already detects each invalid admission, such as the second admission of
+   * one ticket. Equal numbers therefore mean that every valid ticket was admitted.
    */
   public TicketLedger.Totals finish() throws InterruptedException {
     TicketLedger.Totals totals = check.finish();

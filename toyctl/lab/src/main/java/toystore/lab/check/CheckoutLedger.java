@@ -20,25 +20,27 @@ import toystore.protocol.api.Order;
 import toystore.protocol.api.Refund;
 
 /**
- * Compares the answers that shoppers received with the events of the feed. It checks that a
- * checkout gets all its lines or none, that no customer exceeds a limit, and that each checkout has
- * one final outcome (promises P9 and P10 in docs/internals/correctness.md).
+ * Compares the answers that simulated shoppers received with the events of the feed. It checks that
+ * a checkout gets all its lines or none, that no customer exceeds a limit, and that each checkout
+ * has one final outcome (promises P9 and P10 in docs/internals/correctness.md).
  *
- * <p>The ledger ignores the events of other clients. It identifies a basket by its reference and a
- * cancellation by its reason, so each reference and each reason must be unique.
+ * <p>The ledger ignores the events that other clients of the store cause. It identifies a basket by
+ * its field {@code reference} and a cancellation by its field {@code reason}, so the shoppers must
+ * give these fields unique values.
  */
 public final class CheckoutLedger {
   /**
-   * The tolerance of the check that a checkout does not expire before its deadline. The deadline is
-   * measured with two clocks that count whole milliseconds, so rounding can make an expiry appear
-   * slightly early.
+   * The tolerance of the check that a checkout does not expire before its deadline. The store
+   * measures the deadline with two clocks, the log time and a monotonic clock. Both count whole
+   * milliseconds, so rounding can make a checkout expire slightly early.
    */
   private static final long ROUNDING_NANOS = 5_000_000;
 
   /**
    * The tolerance of the check that a checkout does not expire too soon after its turn. The store
-   * measures deadlines with the clock of the order log. An event's time instead comes from the wall
-   * clock of the current leader, which reads it slightly later.
+   * computes the deadline from the log time, but this ledger computes it from the time of the
+   * turn's event in the feed. The two can differ, because the current leader takes an event's time
+   * from its own wall clock, slightly after it has read the log time.
    */
   private static final long TURN_TOLERANCE_MS = 1_000;
 
@@ -141,8 +143,9 @@ public final class CheckoutLedger {
   }
 
   /**
-   * Records that the store refused a basket that was sent only once. The feed must never contain a
-   * checkout for this basket.
+   * Records that the store refused a basket. The feed must never contain a checkout for this
+   * basket. Call this method only if the request was not retried, because an earlier attempt could
+   * still create the checkout.
    */
   synchronized void refused(Basket basket) {
     requireNonNull(baskets.get(basket.reference())).refused = true;
@@ -188,7 +191,8 @@ public final class CheckoutLedger {
   }
 
   /**
-   * Records that the store has acknowledged a cancellation of units of the checkout's first order.
+   * Records a cancellation that the store has acknowledged. It must cancel units of the order that
+   * the checkout's first line has become.
    */
   synchronized void toldCancelled(Checkout checkout, Refund made) {
     cancellationsTold.add(units(made));
@@ -255,8 +259,9 @@ public final class CheckoutLedger {
         && entry.inFeed.state() == Checkout.State.WAITING) {
       entry.turnEndsMs = timeMs + entry.duration().toMillis();
     } else if (now.state() == Checkout.State.EXPIRED) {
-      // If a log entry is delayed on its way to the order log, the store decides it later than the
-      // event's time says. The current time is an upper bound for the time of that decision.
+      // The event's time can be earlier than the real expiry, because the entry that expires the
+      // checkout may be delayed on its way to the order log. The expiry has certainly happened by
+      // the current time, so use that time as an upper bound.
       long latestMs = Math.max(timeMs, System.currentTimeMillis());
       require(
           latestMs + TURN_TOLERANCE_MS >= entry.turnEndsMs,

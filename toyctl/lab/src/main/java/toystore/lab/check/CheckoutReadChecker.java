@@ -12,14 +12,15 @@ import toystore.protocol.api.Ticket;
 import toystore.toyctl.cluster.StoreCalls;
 
 /**
- * Detects stale reads of a checkout, of its tickets and of its first order. Each read must reflect
- * every answer that the shopper has already received. No client may change the checkout during
- * these reads.
+ * Detects stale reads of a checkout, of its tickets, and of the order of its first line. Each read
+ * must reflect every answer that the checkout's buyer has already received. No client may change
+ * the checkout during these reads.
  *
  * @param answer the checkout as the last successful answer returned it
  * @param end the final state that an answer has reported, or null if no answer has reported a final
  *     state
- * @param cancelled the units of the first order whose cancellation the store has acknowledged
+ * @param cancelled the number of units of the first line's order whose cancellation the store has
+ *     acknowledged
  */
 record CheckoutReadChecker(
     Violations violations, Checkout answer, Checkout.@Nullable State end, int cancelled) {

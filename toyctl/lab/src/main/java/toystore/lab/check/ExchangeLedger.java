@@ -28,14 +28,16 @@ import toystore.protocol.api.TicketEvent;
  * The ledger compares the exchanges in the feed with the store's rules, and with the answers and
  * reads of the clients.
  *
- * <p>Refunds that only give money back must be so small that no ticket's value falls to zero.
+ * <p>A refund that cancels no ticket lowers the value of each valid ticket of its order. The
+ * clients must keep such refunds so small that no ticket's value falls to zero, because the ledger
+ * does not model that case.
  */
 public final class ExchangeLedger {
   /**
    * The numbers of completed and refused exchanges.
    *
-   * @param inFullHall the number of exchanges in which the buyer kept a seat in the hall while no
-   *     seat was free and other checkouts were waiting
+   * @param inFullHall the number of exchanges for new tickets in the hall (the venue's pool with a
+   *     queue) at a time when the hall had no free seat and other checkouts were waiting
    * @param refusals the number of refused exchanges for each reason
    */
   public record Totals(long exchanged, long inFullHall, Map<String, Long> refusals) {
@@ -49,9 +51,11 @@ public final class ExchangeLedger {
   record RequestedExchange(long order, int unit, List<Basket.Line> lines) {}
 
   /**
-   * The results of three consecutive reads: whether a ticket is valid, the ids of its buyer's
-   * confirmed checkouts, and again whether the ticket is valid. They reveal whether a reader saw
-   * both the old and the new tickets of an exchange, or neither.
+   * The results of three reads that one client made in a row, while the ticket might be exchanged.
+   * The client read whether the ticket was valid, then the ids of the buyer's confirmed checkouts,
+   * and then again whether the ticket was valid. An exchange puts its new tickets into a new
+   * checkout, so the results reveal whether the client saw both the old and the new tickets, or
+   * neither.
    */
   record ReadSequence(
       long order, int unit, boolean validBefore, List<String> checkouts, boolean validAfter) {}
@@ -76,8 +80,9 @@ public final class ExchangeLedger {
   private final Map<String, Long> refusals = new TreeMap<>();
 
   /**
-   * The cancellation of the old tickets of an exchange that the feed has shown only halfway, or
-   * null. The next event must be the checkout with the new tickets.
+   * The cancellation of an exchange's old tickets, while the ledger waits for the rest of that
+   * exchange; otherwise null. The feed shows an exchange as this cancellation, directly followed by
+   * the checkout with the new tickets.
    */
   private @Nullable Refund pendingCancellation;
 
@@ -230,8 +235,9 @@ public final class ExchangeLedger {
    * Makes the final checks. Call this method after the buyers have returned all tickets and the
    * feed has been read to its end.
    *
-   * @param takings the net amount that the store reports for the {@code paid_by} label that all
-   *     exchanges use. It must equal the sum of the price differences of the exchanges
+   * @param takings the net amount of money that the exchanges brought in, according to the store's
+   *     takings. It must equal the sum of the price differences of the exchanges. All exchanges use
+   *     the same label in {@code paid_by}, and this is the amount for that label
    */
   synchronized void finish(BigDecimal takings) {
     requireNoPendingCancellation();

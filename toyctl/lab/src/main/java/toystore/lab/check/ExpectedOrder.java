@@ -62,7 +62,7 @@ public final class ExpectedOrder {
 
   /**
    * A completed refund. Its details always include the cancelled units and the amount, even if the
-   * request left these to the store.
+   * request omitted them and let the store choose.
    */
   public record Refunded(int number, RefundRequest details) implements Effect {
     public Refunded(Refund made) {
@@ -98,9 +98,10 @@ public final class ExpectedOrder {
   private int refunds;
 
   /**
-   * The value of each ticket in cents. The sum can exceed {@code moneyLeft}, the part of the
-   * order's price that has not been refunded. {@link #valueOf} therefore first lowers a copy of the
-   * values until their sum fits.
+   * The value of each ticket in cents. A cancellation may refund more than the cancelled tickets
+   * were worth, so the sum of the values can exceed {@code moneyLeft}, the part of the order's
+   * price that has not been refunded. {@link #valueOf} therefore works on a copy of the values,
+   * which it lowers until their sum is at most {@code moneyLeft}.
    */
   private final long[] values;
 

@@ -22,13 +22,15 @@ import toystore.protocol.api.Refusal;
 
 /**
  * Checks the sale of a {@link Venue} against the feed: no pool is oversold, no units are taken
- * outside the sale's times, and the queue is served in a fair order (promises P12 and P13 in
- * docs/internals/correctness.md). It also notifies waiting shoppers of their turns. A {@link
- * CheckoutLedger} checks the state changes of each checkout.
+ * while the sale is not open, and the queue is served in a fair order (promises P12 and P13 in
+ * docs/internals/correctness.md). The queue belongs to one of the venue's pools, the <em>hall</em>.
+ * This ledger also notifies waiting shoppers of their turns. A separate {@link CheckoutLedger}
+ * checks the state changes of each checkout.
  *
- * <p>A sale can open and close several times. Each close that this ledger records begins a new
- * <em>period</em>, and the periods are numbered from 0. A request belongs to the period in which it
- * was sent, and must not take units before the opening of that period.
+ * <p>A sale can open and close several times. The ledger divides the time into <em>periods</em>,
+ * which are numbered from 0. A period contains one opening, and ends when the ledger records the
+ * following close. A request belongs to the period in which it was sent, and must not take units
+ * before the opening of that period.
  *
  * <p>The nodes must run on the same machine as this ledger, because it compares the times of their
  * events with the local clock.
@@ -167,9 +169,12 @@ public final class PoolLedger {
   }
 
   /**
-   * Records the current period as the earliest period of a checkout's payment. Call this method
-   * before sending the first confirm. If the checkout expires and a late confirm takes its units
-   * again, that confirm is checked against the opening of this period.
+   * Records that a checkout is still unpaid in the current period. Call this method before sending
+   * the checkout's first confirm.
+   *
+   * <p>A checkout can expire, and a later confirm can then take its units again. That confirm
+   * cannot have been sent before the period recorded here, so it must not take the units before the
+   * opening of this period.
    */
   synchronized void unpaid(Checkout checkout) {
     visit(checkout).periodOfPayment = period();
@@ -200,7 +205,8 @@ public final class PoolLedger {
   }
 
   /**
-   * Records an acknowledged purchase, and checks that the sale has opened in the purchase's period.
+   * Records an acknowledged purchase. Reports a violation if the opening of the purchase's period
+   * still lies in the future.
    *
    * @param period the period in which the purchase was sent
    */
@@ -239,8 +245,9 @@ public final class PoolLedger {
       case Order order when venue.tickets().containsKey(order.name()) -> {
         orders.put(order.number(), new Basket.Line(order.name(), order.quantity()));
         if (order.checkout() == null) {
-          // The event does not show in which period a purchase was sent, so check it against period
-          // 0. The method bought() checks the real period when the answer arrives.
+          // The event does not show in which period the purchase was sent. So check here only that
+          // the purchase follows the first opening (period 0). When the answer arrives, bought()
+          // checks it against the opening of its real period.
           take(
               "order " + order.number(),
               null,

@@ -8,18 +8,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks how many units of each product and pool of a {@link Venue} are taken, as the events of the
- * feed arrive. Reports a violation if a product or pool is oversold, or if a customer exceeds a
- * limit (promise P12 in docs/internals/correctness.md).
+ * Tracks how many units of each product and pool of a {@link Venue} are taken (reserved or sold),
+ * as the events of the feed arrive. Reports a violation if a product or pool is oversold, or if a
+ * customer exceeds a limit (promise P12 in docs/internals/correctness.md).
  */
 final class PoolStock {
   private static final class Units {
     long now;
 
     /**
-     * The total of all units that were ever taken; returns do not reduce it. The store may make a
-     * decision some time before it logs that decision. This total is an upper bound for the taken
-     * units that the store saw at that earlier time.
+     * The total of all units that were ever taken, including those that were given back later. The
+     * store may decide a request some time before the decision appears in the feed, so {@code now}
+     * may differ from the number of taken units on which the store based that decision. This total
+     * is an upper bound for that number.
      */
     long ever;
 
@@ -80,12 +81,14 @@ final class PoolStock {
   }
 
   /**
-   * Returns whether the store could certainly have filled a waiting checkout when it served another
-   * basket instead.
+   * Returns whether the store certainly had enough units for a waiting checkout at the time when it
+   * served another basket instead. Returns false if the checkout could have exceeded a limit of its
+   * customer.
    *
-   * <p>The store may have made its choice before it saw the returned units that precede this choice
-   * in the feed. So this method ignores returns. It treats as free only the units that were never
-   * taken, or the units that the other basket got if those are more.
+   * <p>Units that were given back do not count as free here. The store may have chosen the other
+   * basket before they were given back, even if the feed shows their return first. Two numbers of
+   * units were certainly free: the units that were never taken, and the units that the other basket
+   * got. This method uses the larger number.
    *
    * @param needs the units of each product and pool that the waiting checkout needs
    * @param chosen the units of each product and pool that the other basket got

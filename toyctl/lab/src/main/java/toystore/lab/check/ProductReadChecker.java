@@ -84,8 +84,8 @@ public final class ProductReadChecker {
   }
 
   /**
-   * Checks the version that a purchase created. The floor is the newest version that was known when
-   * the first attempt of the purchase began.
+   * Checks the product version that a purchase created. It must be newer than {@code floor}, the
+   * newest version that any client had observed when the first attempt of the purchase began.
    */
   public void sold(String name, long floor, long version) {
     Register register = register(name);

@@ -19,14 +19,15 @@ import toystore.toyctl.cluster.ToyctlException;
 
 /**
  * Acts as the seller of a {@link Venue}. It creates the pools and products in the store, opens and
- * closes their sale, and records these steps in a {@link PoolLedger}.
+ * closes their sale, and records these steps in a {@link PoolLedger}. The <em>hall</em> is the
+ * venue's pool that has the queue and the sale times.
  */
 public record Promoter(ToyStore store, PoolLedger ledger) {
   /**
    * A placeholder for the opening time, until {@link #openIn} sets the real time. It is so far in
-   * the future that it cannot pass during the setup, however long the store pauses. Otherwise the
-   * sale could be open from the start, and its queue would get no draw (the random ordering of the
-   * waiting checkouts at the opening).
+   * the future that it cannot pass while the sale is being prepared, however long the store pauses.
+   * With a nearer time, the sale could already be open when its queue is added. The queue would
+   * then get no draw, because the draw happens at the opening.
    */
   private static final Instant FAR_FUTURE = Instant.parse("9000-01-01T00:00:00Z");
 
@@ -82,7 +83,7 @@ public record Promoter(ToyStore store, PoolLedger ledger) {
     return opening;
   }
 
-  /** Waits until the feed contains the draw that ordered the queue at the latest opening. */
+  /** Waits until the feed contains the draw of the latest opening. */
   public void awaitDraw() throws InterruptedException {
     await("has had no draw", () -> ledger.totals().draws() > ledger.period());
   }

@@ -49,9 +49,9 @@ final class QueueOrder {
   }
 
   void drawn(Draw draw) {
-    // The draw must include every checkout that was requested in the draw's period or later. It
-    // need not include a checkout of an earlier period, which may have a position from an earlier
-    // draw.
+    // The draw must include every waiting checkout that was requested in the draw's period or
+    // later. A checkout from an earlier period may be left out, because an earlier draw may already
+    // have given it a position.
     long early = waiters.values().stream().filter(waiter -> waiter.period() >= draws).count();
     if (draw.entries() < early || draw.entries() > waiters.size()) {
       violations.add(
@@ -73,8 +73,9 @@ final class QueueOrder {
   }
 
   /**
-   * Checks a basket that is about to take its units. The draw of its period must have happened, and
-   * no checkout ahead of it in the queue may be one that the store could certainly have filled.
+   * Checks a basket that is about to take its units. Reports a violation if the draw of the
+   * basket's period has not happened yet. Also reports a violation if a checkout waits ahead of the
+   * basket, and the store certainly had enough units for that checkout.
    *
    * @param id the id of the basket's checkout, or null for a purchase. A basket that is not in the
    *     queue is treated as being behind all waiting checkouts
@@ -85,9 +86,10 @@ final class QueueOrder {
     }
     waiters.values().stream()
         .takeWhile(ahead -> !ahead.id().equals(id))
-        // Only checkouts of the latest draw's period can be served. Checkouts of a later period
-        // wait for their draw, and those of an earlier period wait for the store to end them after
-        // the close.
+        // Consider only the checkouts that were requested in the period of the latest draw, because
+        // the store may serve no others. Checkouts of a later period still wait for their draw.
+        // Checkouts of an earlier period only wait for the store to end them, because their sale
+        // has closed.
         .filter(ahead -> ahead.period() == draws - 1)
         .filter(ahead -> stock.surelyFits(ahead.needs(), ahead.customer(), needs))
         .findFirst()

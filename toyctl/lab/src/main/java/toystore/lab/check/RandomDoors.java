@@ -90,8 +90,9 @@ public final class RandomDoors implements AutoCloseable {
                 ? new ExpectedOrder.Replace(unit)
                 : request(unit, check.replacements(order, unit), at, random));
       }
-      // Only the first scanner replaces codes, and only the last scanner has a short time limit.
-      // The scanners move on to the next front end in each race.
+      // Send the three requests concurrently. Only the first scanner replaces codes, and only the
+      // last scanner has a short time limit. In each round of this loop, every scanner moves on to
+      // the next front end.
       Duration timeLimit = Duration.ofMillis(1L << random.nextInt(10));
       int first = race;
       ParallelTasks.forEach(

@@ -32,8 +32,9 @@ public final class RandomEvents implements AutoCloseable {
   private final Random random;
 
   /**
-   * Limits the number of visitors whose first request is unanswered. New visitors are held back
-   * while the store is down, so that they do not miss the sale by arriving during the outage.
+   * Limits the number of visitors (simulated buyers) whose first request is unanswered. While the
+   * store is down, this limit delays the start of further visitors. Otherwise they could all arrive
+   * during the outage, and miss the sale.
    */
   private final Semaphore unanswered = new Semaphore(4);
 

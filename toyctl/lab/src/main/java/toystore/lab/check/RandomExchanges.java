@@ -28,7 +28,8 @@ import toystore.toyctl.cluster.ParallelTasks;
 
 /**
  * Generates random ticket exchanges while nodes fail, and reports them to an {@link
- * ExchangeLedger}. The hall is so small that the buyers keep it full.
+ * ExchangeLedger}. Most tickets take seats of the <em>hall</em>, a pool with a queue. The hall is
+ * so small that the simulated buyers keep it full.
  *
  * <p>Each buyer waits in the hall's queue and buys tickets. The buyer then sends exchanges that
  * race with scans, refunds and other exchanges, and finally returns all tickets.
@@ -86,8 +87,8 @@ public final class RandomExchanges implements AutoCloseable {
     while (sales.awaitTurn(id, Duration.ofSeconds(2)).state() == Checkout.State.WAITING
         && !turn.passed()) {
       if (violations.count() > 0) {
-        // Leave the queue after a violation. A buyer whose thread has failed never returns its
-        // tickets, so the turn might never come.
+        // Leave the queue after a violation. The violation may be that another buyer's thread has
+        // failed. That buyer would never return its tickets, so this buyer might never get a turn.
         sales.release(id);
         return;
       }
@@ -224,9 +225,10 @@ public final class RandomExchanges implements AutoCloseable {
   }
 
   /**
-   * Returns the buyer's valid tickets. An exchange that timed out earlier can take effect between
-   * the reads, and its new tickets would then be missed. So if no ticket is valid and the buyer's
-   * checkouts have changed, this method reads again.
+   * Returns the buyer's valid tickets. This method first lists the buyer's checkouts, and then
+   * reads their tickets. An exchange that timed out earlier can take effect between these steps,
+   * and the list then lacks the checkout with the new tickets. So if no ticket is valid and the
+   * list of checkouts has changed, this method starts again.
    */
   private List<Ticket> validTickets(Sales sales, String buyer) throws InterruptedException {
     List<String> ids = checkouts(sales, buyer);

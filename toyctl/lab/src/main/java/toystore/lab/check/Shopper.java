@@ -145,9 +145,10 @@ public record Shopper(Sales sales, CheckoutLedger ledger) {
   }
 
   /**
-   * Returns the refusal that the exception contains, or rethrows the exception if it contains no
-   * refusal. Any other failure is a violation, because the client retries each request for longer
-   * than any fault lasts.
+   * Returns the store's refusal that the exception contains, or rethrows the exception if it
+   * contains no refusal. The rethrown exception is reported as a violation. The client retries each
+   * request for longer than any injected fault lasts, so a correct store always ends up accepting
+   * or refusing the request.
    */
   static Refusal refusal(StoreException e) {
     Refusal refusal = e.refusal();

@@ -213,8 +213,8 @@ final class TicketChecker implements AutoCloseable {
   }
 
   /**
-   * Records a ticket that an answer contains as a read of this ticket, made during the request that
-   * got the answer.
+   * Records the state of a ticket that came with an answer, so that the ledger checks this state
+   * too. The ledger treats it as the result of a read that lasted from {@code began} until now.
    */
   private void shown(Ticket ticket, long began) {
     var read = new ExpectedOrder.Read(ticket.unit());

@@ -94,7 +94,7 @@ public final class TicketLedger {
     return venue;
   }
 
-  /** Returns the numbers of the venue's orders in the feed. */
+  /** Returns the order number of each order of the venue's products that the feed has shown. */
   synchronized List<Long> orders() {
     return List.copyOf(orders.keySet());
   }
@@ -108,9 +108,13 @@ public final class TicketLedger {
   }
 
   /**
-   * Records an event of the sale, before the clients send their first request about tickets. Unlike
-   * {@link #saw}, this method expects no recorded request for a cancellation. It applies the
-   * cancellation to the initial state of the order, without checking it.
+   * Records a feed event from the sale of the tickets, which ends before the clients send their
+   * first request about tickets.
+   *
+   * <p>This method differs from {@link #saw} only for cancellations. A cancellation that is passed
+   * to {@code saw} must match a request that this ledger has recorded. The ledger records no
+   * requests during the sale, so this method applies the cancellation to the initial state of the
+   * order, without checking it.
    */
   public synchronized void sawDuringSale(FeedEvent event) {
     if (event.data() instanceof Refund made && orders.containsKey(made.orderNumber())) {
@@ -252,8 +256,9 @@ public final class TicketLedger {
         Outcome expected = next.decide(call.request());
         boolean asTold = expected.equals(call.outcome());
         if (asTold && !(expected instanceof Effect)) {
-          // This call matches its answer and changes nothing. Putting it later in the sequence
-          // cannot help, so the search need not backtrack here.
+          // The model gives the recorded answer for this call, and the call changes nothing.
+          // Putting the call later in the sequence cannot help, so the search need not backtrack
+          // here.
           return explains(order, feed, without(open, i));
         }
         if ((asTold || call.outcome() == null)

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The number of violations that the checkers have found, and descriptions of the first violations.
- * Lost orders are described before all other violations.
+ * The number of violations of the store's promises that the checkers have found, and descriptions
+ * of the first violations. The descriptions of lost orders are listed before all others.
  */
 public final class Violations {
   private static final int KEPT = 50;
@@ -20,9 +20,9 @@ public final class Violations {
   }
 
   /**
-   * Adds a violation that is a lost order. Losses are kept in a list of their own, because they are
-   * found only at the end of a check. By then, the symptoms that clients have reported may already
-   * have filled the other list.
+   * Adds a violation that is a lost order. Each list of descriptions has a limited length, and
+   * losses have a list of their own. They are found only at the end of a check, when violations
+   * that the clients reported earlier may already have filled the list {@code others}.
    */
   synchronized void addLoss(String description) {
     add(losses, description);

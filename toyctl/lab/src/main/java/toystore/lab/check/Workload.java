@@ -18,8 +18,8 @@ import toystore.toyctl.cluster.ErrorText;
  */
 public final class Workload implements AutoCloseable {
   /**
-   * The time limit of one request. It is longer than the time for which a front end works on a
-   * request (10 s by default).
+   * The time limit of one request. It exceeds the front end's own deadline for a request (10 s by
+   * default).
    */
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(12);
 

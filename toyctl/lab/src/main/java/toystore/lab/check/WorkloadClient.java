@@ -41,8 +41,8 @@ final class WorkloadClient {
   /**
    * Creates a client.
    *
-   * @param requestTimeout the time limit of one request, which is longer than the time for which a
-   *     front end works on a request
+   * @param requestTimeout the time limit of one request, which must exceed the front end's own
+   *     deadline for a request
    * @param keyPrefix the prefix of the keys of this client, which no other client uses
    * @param mayRetry whether the client may retry a purchase that has no outcome
    */
@@ -154,9 +154,9 @@ final class WorkloadClient {
           ShortOrder order = new ShortOrder(answer.orderNumber(), name, quantity);
           monitor.ledger().acknowledged(id, order.number());
           monitor.orders().observed(order);
-          // Any of the attempts might have placed the order. So the new product version is compared
-          // with the floor, the newest version that any client had observed before the first
-          // attempt.
+          // Any of the attempts, even the first, might have placed the order. So the product
+          // version that the purchase created need only exceed the floor, which is the newest
+          // version that any client had observed before the first attempt.
           long version = version(answer.productVersion());
           monitor.products().sold(name, floor, version);
           return new Purchase(key, order, version);
@@ -178,7 +178,10 @@ final class WorkloadClient {
     return null;
   }
 
-  /** Repeats an earlier purchase. The store must return the same answer and not buy again. */
+  /**
+   * Repeats an earlier purchase with the same key. The store must return the same answer, and must
+   * not place a second order.
+   */
   private void repeat(Purchase purchase) throws InterruptedException {
     ShortOrder order = purchase.order;
     long start = System.nanoTime();

@@ -40,7 +40,7 @@ public final class WorkloadMonitor {
     return problems;
   }
 
-  /** Returns the number of product and order reads with a response. */
+  /** Returns the number of answered reads of products and of orders. */
   public LongAdder reads() {
     return reads;
   }

@@ -37,12 +37,15 @@ final class MixedTrainingLoad implements TrainingLoad {
   private static final double READS_PER_SECOND = 400;
 
   /**
-   * How long the load continues after the caller's {@link Work} has ended. The store must run its
-   * code many times, because the JVM cannot use a profile that has recorded only a few calls.
+   * How long the load continues after the {@link Work} that the caller passed to {@link #run} has
+   * ended. The store must run its code many times, because the JVM cannot use the profile of a
+   * method if it has recorded only a few calls.
    */
   private static final Duration TIME_AFTER_WORK = Duration.ofSeconds(15);
 
-  /** The interval at which buyers and readers check whether they must end. */
+  /**
+   * The length of one run of a {@link BenchRun}. Its clients repeat such runs until the load ends.
+   */
   private static final Duration BENCH_RUN = Duration.ofSeconds(1);
 
   private static final Duration POLL = Duration.ofMillis(100);
@@ -71,8 +74,8 @@ final class MixedTrainingLoad implements TrainingLoad {
 
     try {
       work.run();
-      // Start the crowd only after the work, which may start nodes. The crowd would otherwise take
-      // CPU time away from those nodes.
+      // Start the rush of buyers only after the caller's work has ended. That work may start nodes,
+      // and the buyers would take CPU time away from those nodes.
       threads.add(Thread.ofPlatform().start(() -> runOpening(new Crowd(frontEnd, null), ending)));
       Deadline end = Deadline.in(TIME_AFTER_WORK);
       while (!end.passed()) {

@@ -62,8 +62,8 @@ final class DemoLoad implements AutoCloseable {
         .name("demo-load")
         .start(() -> {
           try {
-            // The console shows what the clients experience, so their measurements are not
-            // needed.
+            // Ignore the report of the run. The demo's console already shows how the store answers
+            // the clients.
             var _ = clients.run(FOREVER, () -> period.ends);
           } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -108,7 +108,8 @@ final class FrontEndProxy implements AutoCloseable {
         useLast(frontEnd);
         if (!exchange.getRequestMethod().equals("GET")) {
           // Do not send a write to another front end, because this front end may have received it.
-          // The page itself repeats a purchase with the same key.
+          // If the write is a purchase, the web page in the browser retries it with the same
+          // idempotency key.
           break;
         }
         continue;
