@@ -172,9 +172,11 @@ final class NodeFaults {
   }
 
   /**
-   * Removes all faults, because a paused node cannot be stopped in an orderly way, and refuses
-   * further actions. No node starts after this method has returned. Otherwise, its process could
-   * outlive the store.
+   * Removes all faults and refuses further actions. The faults are removed because a paused node
+   * cannot be stopped in an orderly way.
+   *
+   * <p>This method also interrupts the restarts that are in progress, and waits for them to end. A
+   * node that started later could keep running after the store has been stopped.
    */
   void end() throws IOException, InterruptedException {
     List<Thread> restarts;

@@ -6,10 +6,11 @@ import toystore.lab.evaluation.EvaluationPoint.Kind;
 
 /**
  * The difference between the median latency of a measurement and that of a baseline measurement.
+ * Both measurements consist of the same number of rounds.
  *
  * @param ratio the median of the measurement divided by the median of the baseline
- * @param clear whether every round shows a difference of more than 10 %, in the same direction as
- *     {@code ratio}
+ * @param clear whether the medians differ by more than 10 % in every round, and always in the same
+ *     direction as {@code ratio}
  */
 record Difference(double ratio, boolean clear) {
   /**
@@ -19,9 +20,9 @@ record Difference(double ratio, boolean clear) {
   private static final double MARGIN = 1.1;
 
   /**
-   * Compares the latency of {@code point} with that of {@code base} for one kind of request. Each
-   * round is compared with the same round of the baseline, because the JVMs were equally warmed up
-   * at that time.
+   * Compares the latency of {@code point} with that of {@code base} for one kind of request. JVMs
+   * get faster as they warm up. So each round is compared with the same round of the baseline, in
+   * which the JVMs had been running equally long.
    */
   static Difference of(EvaluationPoint point, EvaluationPoint base, Kind kind) {
     double ratio = point.latency(kind).p50() / base.latency(kind).p50();

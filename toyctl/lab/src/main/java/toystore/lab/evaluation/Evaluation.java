@@ -48,7 +48,7 @@ public final class Evaluation {
 
   /**
    * The number of rounds into which each measurement is split. Every second round runs the
-   * measurements in reverse order. The number is even, so that both orders occur equally often.
+   * measurements in reverse. The number is even, so that as many rounds run forwards as in reverse.
    */
   private static final int ROUNDS = 4;
 
@@ -64,8 +64,8 @@ public final class Evaluation {
   /**
    * The parameters of an evaluation.
    *
-   * @param store the plan from which each scenario's store is started. The evaluation replaces its
-   *     catalog and its setting overrides
+   * @param store the plan from which each scenario's store is started. The evaluation replaces the
+   *     products and the overridden settings of this plan with its own
    * @param probabilities the purchase probabilities to measure, each from 0 to 1
    * @param duration how long the clients run for each measurement, in all rounds together
    * @param warmUp how long the clients use each store before the first measurement
@@ -140,8 +140,9 @@ public final class Evaluation {
   }
 
   /**
-   * Returns the steps repeated once for each round, in reverse order in every second round. A
-   * steady change of speed over time then affects all steps equally.
+   * Returns a list that repeats the steps once for each round, and reverses them in every second
+   * round. If the stores get steadily faster or slower over time, that trend then affects all steps
+   * equally.
    */
   static <T> List<T> inAlternatingOrder(List<T> steps) {
     return IntStream.range(0, ROUNDS)
@@ -222,9 +223,10 @@ public final class Evaluation {
   }
 
   /**
-   * Runs one round during which an order replica is killed and restarted. The clients continue at
-   * least until the remaining replicas have a leader. They do not continue until the restart is
-   * complete, because the additional requests would warm up this store more than the other two.
+   * Runs one round during which an order replica is killed and restarted. The clients keep running
+   * at least until the remaining replicas have a leader. They may stop before the killed replica
+   * has restarted. If they kept running until then, their additional requests would warm up this
+   * store more than the other two stores.
    */
   private void runRoundWithCrash(ThrowawayStore store, Measurement measurement)
       throws IOException, InterruptedException {

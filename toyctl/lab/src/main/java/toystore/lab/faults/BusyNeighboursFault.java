@@ -19,9 +19,9 @@ public final class BusyNeighboursFault implements Fault {
   public static final int PER_CORE = 15;
 
   /**
-   * A shell script that runs one busy loop in the background. The shell kills the loop when its
-   * standard input is closed, which the kernel also does if this JVM dies. If the shell itself
-   * dies, the loop notices that and ends.
+   * A shell script that runs one busy loop in the background. The shell kills the loop when the
+   * shell's standard input is closed. The kernel closes that input if this JVM dies. If the shell
+   * itself dies, the loop notices that and ends.
    */
   private static final String SCRIPT =
       "while kill -0 $$; do :; done & read -r line; kill -9 $!; wait";

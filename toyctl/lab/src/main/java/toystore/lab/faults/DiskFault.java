@@ -21,8 +21,8 @@ public record DiskFault(StoreProcesses processes, String node, DiskFaultShim lib
   public record FailedSyncs() implements Kind {}
 
   /**
-   * Every sync reports success without syncing. This fault loses data only if a {@link
-   * PowerLossFault} follows.
+   * Every sync reports success without syncing. Data are lost only if the node afterwards loses
+   * power ({@link PowerLossFault}).
    */
   public record SkippedSyncs() implements Kind {}
 

@@ -109,7 +109,10 @@ public final class DiskFaultShim {
     }
   }
 
-  /** Makes the library record every write from this call on, even while no fault is active. */
+  /**
+   * Makes the library record the file, offset and length of every later write, even while no fault
+   * is active. Returns an object that reads these records.
+   */
   RecordedWrites recordWrites() throws IOException {
     Path file = controlFile.resolveSibling(controlFile.getFileName() + ".writes");
     if (!Files.exists(file)) {

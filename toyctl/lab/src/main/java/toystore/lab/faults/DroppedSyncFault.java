@@ -17,8 +17,8 @@ public record DroppedSyncFault(
   }
 
   /**
-   * Drops the unsynced pages and restarts the node. The node is expected to have halted because of
-   * the failed fsync.
+   * Drops the unsynced pages, so that a later power loss discards them, and restarts the node. The
+   * node is expected to have halted because of the failed fsync.
    */
   @Override
   public void heal() throws IOException, InterruptedException {

@@ -2,7 +2,9 @@ package toystore.lab.faults;
 
 import java.io.IOException;
 
-/** A fault that can be injected into a store and healed again. */
+/**
+ * A fault that an experiment can inject into a store and later heal, which means to end the fault.
+ */
 public sealed interface Fault
     permits BusyNeighboursFault,
         KillFault,

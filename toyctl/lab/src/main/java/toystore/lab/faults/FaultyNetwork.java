@@ -16,13 +16,14 @@ import toystore.settings.Topology.Node;
 
 /**
  * A network of TCP proxies between the nodes of a store on one host. An experiment can cut, delay
- * or disturb the traffic in each direction between two nodes. Each ordered pair of nodes has its
- * own loopback address, 127.FROM.TO.9, at which the node number FROM reaches the node number TO
- * through a proxy. {@link #addressesFor} returns the addresses that the settings of a node must
- * contain. A store can have at most nine nodes.
+ * or disturb the traffic in each direction between two nodes. A store can have at most nine nodes.
  *
- * <p>On macOS, the only loopback address is 127.0.0.1. There, each pair of nodes gets its own port
- * offset instead of its own address. Other programs may already be using the resulting ports.
+ * <p>The nodes are numbered from 1. The node with the number A reaches the node with the number B
+ * through a proxy at the loopback address 127.A.B.9. {@link #addressesFor} returns the addresses
+ * that the settings of a node must contain.
+ *
+ * <p>On macOS, the only loopback address is 127.0.0.1. There, each pair of nodes gets its own ports
+ * instead of its own address. Other programs may already be using these ports.
  *
  * <p>All connections between nodes pass through the proxies, because a node reaches its peers only
  * at the addresses in its own settings.
@@ -121,10 +122,11 @@ public final class FaultyNetwork implements AutoCloseable {
 
   /**
    * Returns the address replacement for the bytes that {@code from} sends to {@code to}. Only the
-   * traffic from a front end to the catalog needs one. A front end sends its own address to the
-   * catalog, and the catalog sends cache invalidations to that address. The rewrite substitutes the
-   * address of a proxy, which has the same length, so that the invalidations also pass through a
-   * proxy.
+   * traffic from a front end to the catalog needs a replacement.
+   *
+   * <p>A front end sends its own address to the catalog, and the catalog sends cache invalidations
+   * to that address. These invalidations must also pass through a proxy. So the front end's address
+   * is replaced with that of the proxy, which has the same length.
    */
   private AddressRewrite addressRewrite(Node from, Node to) {
     if (from.role() != Role.FRONTEND || to.role() != Role.CATALOG) {
@@ -173,7 +175,10 @@ public final class FaultyNetwork implements AutoCloseable {
         .toList();
   }
 
-  /** Sets the conditions in the direction from one node to another. */
+  /**
+   * Sets the network conditions, such as a cut or a delay, for the bytes that {@code from} sends to
+   * {@code to}.
+   */
   public void set(String from, String to, LinkConditions conditions) {
     direction(from, to).set(conditions);
   }

@@ -8,19 +8,20 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A TCP proxy between one node and one port of another node. It applies the {@link LinkConditions}
- * of both directions to all its connections. It closes a connection only after one of the two nodes
- * has closed it. While the direction towards a node is cut, that node also does not learn that its
- * peer has closed the connection.
+ * A TCP proxy through which one node connects to one port of another node, the target. The proxy
+ * applies the {@link LinkConditions} of both directions to all its connections. It closes a
+ * connection only after one of the two nodes has closed it. While the traffic towards a node is
+ * cut, that node also does not learn that its peer has closed the connection.
  *
  * <p>Proxies need no root privileges, but they have two limitations:
  *
  * <ul>
  *   <li>If the target refuses a connection, the connecting node sees a reset instead of a refusal.
- *   <li>Each member of a group has different proxy addresses for its peers. With the Raft engine
- *       Apache Ratis, the other members can adopt the addresses of one member if several candidates
- *       compete in the first election. Cutting off that member then also separates the other
- *       members from each other.
+ *   <li>Each replica is configured with its own proxy addresses for the other replicas of its
+ *       group. With the Raft engine Apache Ratis, the whole group can adopt the addresses of one
+ *       replica if several candidates compete in the first election. All replicas then use the
+ *       proxies of that replica. So cutting it off also separates the other replicas from each
+ *       other.
  * </ul>
  */
 final class FaultyProxy implements AutoCloseable {

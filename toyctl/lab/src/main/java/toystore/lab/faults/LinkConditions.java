@@ -7,9 +7,9 @@ import java.time.Duration;
  *
  * @param cut whether the direction is blocked. The sender sees no error. Its bytes are held back
  *     until the cut ends, as if TCP retransmitted them
- * @param delay the delay of every byte. If {@code cut} is true, this is instead how long the
- *     held-back bytes keep waiting after the cut has ended, while other connections already work
- *     again
+ * @param delay the delay of every byte. If {@code cut} is true, the delay applies only to the
+ *     held-back bytes, and begins when the cut ends. Connections without held-back bytes work again
+ *     at once
  * @param jitter the largest random additional delay of a chunk of bytes; chunks still arrive in
  *     order
  * @param loss the probability that a chunk is lost; a lost chunk arrives 200 ms later, like a

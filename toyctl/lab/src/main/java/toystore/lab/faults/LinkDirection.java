@@ -19,10 +19,11 @@ final class LinkDirection {
   /**
    * Creates a direction with normal conditions.
    *
-   * @param withinGroup whether A and B are replicas of the same group. If so, bytes that a cut has
-   *     held back are delivered as soon as the cut ends, without the extra delay in {@link
-   *     LinkConditions}. A leader that was cut off can thus become the leader again before the
-   *     delayed messages from nodes outside its group reach it
+   * @param withinGroup whether A and B are replicas of the same group. A cut can be set to delay
+   *     the bytes that it has held back even after it has ended ({@link
+   *     LinkConditions#cutWithExtraDelay}). Within a group, this extra delay is skipped. An
+   *     experiment can thus produce this case: a leader is cut off, becomes the leader again after
+   *     the cut, and only then receives the old messages from nodes outside its group
    */
   LinkDirection(long seed, boolean withinGroup) {
     this.random = new Random(seed);

@@ -32,8 +32,9 @@ public final class LoopDisk {
   private UnsyncedPages unsynced = UnsyncedPages.NONE;
 
   /**
-   * The pages that a failed fsync has dropped, together with the writes made since then. A page
-   * that was written again is not lost.
+   * The pages that a simulated fsync failure has kept from reaching the disk, and the writes that
+   * the node has made since that failure. The next simulated power loss discards these pages,
+   * except those that the node has written again.
    */
   private record DroppedPages(UnsyncedPages pages, RecordedWrites writes) {}
 
@@ -118,8 +119,9 @@ public final class LoopDisk {
   public void free() throws IOException {
     if (Files.exists(filler())) {
       // Truncate and sync the file first, which frees its space at once. A deletion frees the space
-      // only after the file system has committed it, and only when no process has the file open. A
-      // child process that is just starting may still have it open.
+      // only after the file system has committed the deletion, and only when no process has the
+      // file open. A child process that this JVM is just starting may have inherited the file's
+      // descriptor.
       try (FileChannel file = FileChannel.open(filler(), StandardOpenOption.WRITE)) {
         file.truncate(0).force(true);
       }
@@ -128,8 +130,9 @@ public final class LoopDisk {
   }
 
   /**
-   * Copies the image file, which lacks the data that exist only in the page cache. Also finds these
-   * unsynced pages and keeps them in {@code unsynced}.
+   * Copies the image file, to save the state that the disk would have after a power loss. The copy
+   * lacks the pages that exist only in the page cache. This method also finds these pages, and
+   * keeps them in {@code unsynced}.
    */
   void takeSnapshot() throws IOException, InterruptedException {
     ExternalProgram.run("cp", "--sparse=always", image.toString(), snapshot().toString());
@@ -150,10 +153,10 @@ public final class LoopDisk {
   }
 
   /**
-   * Replaces the image file with the copy from {@link #takeSnapshot}. No process may have open
-   * files on the file system.
+   * Completes a simulated power loss, by replacing the image file with the copy from {@link
+   * #takeSnapshot}. No process may have open files on the file system.
    *
-   * @param random chooses some of the unsynced pages, which survive as well, because a real disk
+   * @param random chooses some unsynced pages that survive the power loss too, because a real disk
    *     writes pages in any order. If null, all unsynced pages are lost
    */
   void restoreSnapshot(@Nullable Random random) throws IOException, InterruptedException {

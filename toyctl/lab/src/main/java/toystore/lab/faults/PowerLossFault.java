@@ -25,10 +25,11 @@ public final class PowerLossFault implements Fault {
   }
 
   /**
-   * Returns a power loss that a random subset of the unsynced pages survives.
+   * Returns a power loss in which some randomly chosen unsynced pages still reach the disks. The
+   * other unsynced pages are lost.
    *
    * @param disks the disk of each node that loses power
-   * @param random chooses the surviving pages
+   * @param random chooses the pages that reach the disks
    */
   public static PowerLossFault keepingSome(
       StoreProcesses processes, Map<String, LoopDisk> disks, Random random) {

@@ -164,7 +164,8 @@ final class ProxyConnection implements Runnable {
       reset();
       Thread.currentThread().interrupt();
     } finally {
-      // Clearing the queue unblocks the reader thread, which finds its socket closed.
+      // The reader thread may be blocked on a full queue. Clear the queue, so that this thread
+      // continues, finds its socket closed, and ends.
       inFlight.clear();
     }
   }

@@ -144,8 +144,8 @@ public final class ResourceLimitFault implements Fault {
     }
     switch (resource) {
       case MEMORY -> processes.recover(node);
-      // Keep the process if it is still running. A restart would hide the bug if the node cannot
-      // recover from running out of file descriptors.
+      // Do not restart a process that is still running. The node should recover by itself after
+      // running out of file descriptors, and a restart would hide a failure to do so.
       case FILES -> {
         awaitHaltIfListenerIsLost();
         processes.start(List.of(node));

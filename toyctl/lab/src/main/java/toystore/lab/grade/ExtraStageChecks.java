@@ -107,10 +107,12 @@ record ExtraStageChecks(GradedStore store) {
 
   /**
    * Checks that a restarted replica has all acknowledged orders. Kills the other replicas one by
-   * one, from the highest id down, and then queries the orders.
+   * one, from the highest id down, and then queries the orders through the front end. Only the
+   * restarted replica is left to answer.
    *
-   * <p>After each kill, the remaining replica with the highest id is expected to lead. The orders
-   * are also queried from each of these interim leaders, unless it is in {@code compared}.
+   * <p>After each kill, the remaining replica with the highest id is expected to lead. This method
+   * also queries the orders while each of these interim leaders is in charge, unless that replica
+   * is in {@code compared}.
    *
    * @param restarted the replica that the stage has killed and restarted
    * @param compared the replicas whose stored orders the grader has already read and found complete
@@ -123,8 +125,8 @@ record ExtraStageChecks(GradedStore store) {
         store.kill(List.of(victim), victim.name());
         left.remove(victim.name());
         if (!left.getLast().equals(restarted.name()) && !compared.contains(left.getLast())) {
-          // Do not query the last order yet, so that no cache contains it when the restarted
-          // replica is queried.
+          // Leave out the last order, so that it stays out of the store's caches. The final query
+          // for that order must then be answered by the restarted replica.
           Survivors others = readOrders(sales.subList(0, sales.size() - 1), left, false);
           if (!others.findings.isEmpty()) {
             return others;
@@ -136,14 +138,16 @@ record ExtraStageChecks(GradedStore store) {
   }
 
   /**
-   * Queries the given orders repeatedly, until the store has returned all of them or a wrong one.
-   * If the store has returned only some of them when the time is up, queries them one last time.
+   * Queries the orders of the given sales repeatedly, until the store has returned all of them or
+   * has returned a wrong order. If the store has returned only some of the orders when the time is
+   * up, this method queries them one last time.
    *
    * @param left the replicas that are still running
-   * @param known whether the grader has already found the orders in the replica's stored data. If
-   *     so, it gives up after a sixth of the wait limit unless the store returns some order. A
-   *     store that needs a majority of its replicas never returns one, and would always use up the
-   *     whole limit
+   * @param known whether the grader has already found these orders in the stored data of the
+   *     replica that must answer. If so, this method gives up after a sixth of the wait limit,
+   *     unless the store has returned at least one order by then. This saves time with a store that
+   *     needs a majority of its replicas, because that store returns no order however long the
+   *     grader waits
    */
   private Survivors readOrders(List<Sale> sales, List<String> left, boolean known)
       throws InterruptedException {
@@ -169,8 +173,9 @@ record ExtraStageChecks(GradedStore store) {
         return new Survivors(reads.missingOrders(), false);
       }
       if (reads.anyOrderReturned()) {
-        // Buy, to find out whether the store is available. No earlier order has this quantity, so
-        // the new order cannot be mistaken for a lost order if it gets the same number.
+        // Send a purchase to find out whether the store is available. Use a quantity that no
+        // earlier order has. If the store has lost an order and reuses its number, the new order
+        // then cannot be mistaken for the lost one.
         Buy buy = new Buy(sales.getFirst().order().name(), StockBudget.MOST_UNITS + 1);
         var _ = client.ask(buy, ANYTHING, store.shortWait());
       }

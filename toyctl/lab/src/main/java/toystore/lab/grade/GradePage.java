@@ -28,8 +28,11 @@ public final class GradePage {
   private GradePage() {}
 
   /**
-   * Returns the page as HTML. The page quotes the descriptions of the stages, and the lessons that
-   * explain the findings, from this project's manual in the directory {@code home}.
+   * Returns the page as HTML. The page quotes two kinds of text from this project's manual: the
+   * description of each stage, and the sections ("lessons") that explain the usual causes of the
+   * findings.
+   *
+   * @param home the directory that contains the manual
    */
   public static String of(String title, GradeReport report, Path home) {
     Manual manual = new Manual(home);

@@ -17,12 +17,14 @@ public enum GradeStage {
   RESTART(0, 12),
   INPUT(0, 2);
 
-  /** The number of order replicas that the stage needs. It is skipped if the store has fewer. */
+  /**
+   * The number of order replicas that the stage needs. The stage is skipped if the store has fewer.
+   */
   final int replicas;
 
   /**
-   * The number of units that the stage must be able to buy without selling out a product. It is
-   * skipped if the store has less stock.
+   * The number of units that the stage must be able to buy without selling out a product. The stage
+   * is skipped if the store has less stock.
    */
   final int units;
 

@@ -30,13 +30,13 @@ import toystore.toyctl.cluster.ParallelTasks;
 
 /**
  * The store under test during one stage of {@code toyctl grade}. This class starts, kills and
- * restarts its nodes, and waits for it to become ready. Slowness is not a fault, so the grader
- * keeps retrying a failed check until the wait limit has passed.
+ * restarts the store's nodes, and waits for the store to become ready. A store does not fail for
+ * being slow, so the grader keeps retrying a failed check until the wait limit has passed.
  *
  * @param waitLimit the wait limit (option {@code --wait}): the longest time to wait for one answer,
  *     or for the store to become ready
- * @param atStart a list to which this class adds two snapshots of the replicas' orders: one of the
- *     submitted files before the nodes start, and one after the first sale
+ * @param atStart a list to which this class adds two snapshots of the replicas' stored orders. The
+ *     first is taken before the nodes start, and the second after the first successful purchase
  */
 record GradedStore(
     StoreFile file,
@@ -154,9 +154,9 @@ record GradedStore(
   }
 
   /**
-   * Queries the products in order until a query is not refused, and returns whether that query got
-   * an answer. An unreadable answer is good enough here, because waiting longer would not make it
-   * readable.
+   * Returns whether the store answers product queries. If the store refuses the query for one
+   * product, this method tries the next product. An answer that the grader cannot parse is accepted
+   * too, because waiting longer would not change its format.
    */
   private boolean readAny(List<String> names, Map<String, Call> reads) throws InterruptedException {
     for (String name : names) {
@@ -207,8 +207,8 @@ record GradedStore(
   }
 
   /**
-   * Waits until a newly started store has replicated its first order to all replicas. Also notes if
-   * the replicas contain orders from before the stage.
+   * Waits until a newly started store has replicated its first order to all replicas. Adds a note
+   * to the report if the replicas contain orders from before the stage.
    */
   void awaitReplicasAtStart() throws InterruptedException {
     RecordComparison start = awaitAgreement(traits.differsAtStart ? shortWait() : waitLimit, true);
@@ -261,8 +261,8 @@ record GradedStore(
   }
 
   /**
-   * Repeats the most recent successful product query until it succeeds again, and then does the
-   * same for the most recent successful order query.
+   * Waits until the store answers queries again. Repeats the most recent successful product query
+   * until it succeeds again, and then does the same for the most recent successful order query.
    */
   private void awaitReads() throws InterruptedException {
     for (Class<?> route : List.of(ReadProduct.class, ReadOrder.class)) {
@@ -314,8 +314,9 @@ record GradedStore(
   }
 
   /**
-   * Returns a sixth of the wait limit. The grader waits this long when it may be unable to observe
-   * that the store is ready.
+   * Returns a sixth of the wait limit. The grader uses this shorter limit when it waits for
+   * something that it may never see, even in a correct store. An example is the catch-up of a
+   * restarted replica.
    */
   Duration shortWait() {
     return waitLimit.dividedBy(6);

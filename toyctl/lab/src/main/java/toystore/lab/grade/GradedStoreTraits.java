@@ -18,7 +18,7 @@ final class GradedStoreTraits {
   /** Whether purchases are sent as a form, and not as JSON. */
   volatile boolean takesForms;
 
-  /** Whether any purchase has succeeded. The value of {@link #takesForms} is then settled. */
+  /** Whether any purchase has succeeded. Once this is true, {@link #takesForms} does not change. */
   volatile boolean hasSold;
 
   /**
@@ -34,9 +34,9 @@ final class GradedStoreTraits {
   volatile boolean ordersUnreadable;
 
   /**
-   * Whether the replicas of the newly started store still had different orders after the grader had
-   * waited for its full time limit. Later stages then wait only briefly for them to agree at the
-   * start.
+   * Whether the replicas still had different orders at the start of a stage, after the grader had
+   * waited for its full time limit. If so, later stages wait only briefly at their start for the
+   * replicas to agree.
    */
   volatile boolean differsAtStart;
 }

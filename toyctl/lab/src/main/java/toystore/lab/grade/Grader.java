@@ -185,8 +185,10 @@ public final class Grader {
       findings.addAll(scripts.findings());
       files = scripts.comparison().orElse(null);
     }
-    // Decide whether clients were affected. They need not notice that a node has exited, so that
-    // finding does not count. Neither do differences between the replicas, which are added below.
+    // Decide whether clients were affected, which is the case if there is any finding so far. The
+    // exception is the finding that a node has exited, because clients need not notice that.
+    // Clients do not see differences between the replicas either, so those findings are added only
+    // afterwards.
     boolean hurtClients = !findings.stream().allMatch(each -> each.hasCause(UsualCause.NODE_ENDED));
     if (files != null) {
       findings.addAll(files.findings());
@@ -239,9 +241,10 @@ public final class Grader {
   }
 
   /**
-   * Extends the first finding that blames an unexpected format of the store's answers. The added
-   * lines suggest a {@code fields} section for the store's YAML file that would make the answers to
-   * product queries, purchases and order queries readable.
+   * Adds a suggestion to the first finding whose likely cause is an unexpected format of the
+   * store's answers. The suggestion is a {@code fields} section for the store's YAML file. With
+   * that section, the grader could parse the answers to product queries, purchases and order
+   * queries.
    */
   private static void addFittingFields(List<GradeFinding> findings, ExtraStageChecks last)
       throws InterruptedException {

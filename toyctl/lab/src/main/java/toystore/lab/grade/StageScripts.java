@@ -71,8 +71,8 @@ final class StageScripts {
   }
 
   /**
-   * Returns the findings about a product's name or price, which {@link StageChecker#findings} does
-   * not report.
+   * Returns the findings about a wrong or missing name or price in the answer to a product query.
+   * {@link StageChecker#findings} does not report these faults.
    */
   List<GradeFinding> findings() {
     return fieldFindings;
@@ -84,7 +84,7 @@ final class StageScripts {
   }
 
   /**
-   * Returns whether the store got through the opening steps that all stages have in common, so that
+   * Returns whether the store got through the first steps, which all stages have in common, so that
    * the steps specific to this stage have begun.
    */
   boolean hasBegun() {
@@ -114,8 +114,9 @@ final class StageScripts {
 
   /**
    * Makes a few purchases one after another and reads the orders back. This reveals the faults that
-   * occur even without kills or concurrent clients. The last product is not bought unless it is the
-   * only one, because {@link #api} needs an untouched product.
+   * occur even without kills or concurrent clients. This method does not buy the last product of
+   * the list, unless it is the only product. The stage {@link #api} needs a product that has not
+   * been bought yet.
    */
   private void buySequentially() throws InterruptedException {
     List<String> products = budget.products();
@@ -138,9 +139,9 @@ final class StageScripts {
     ask(new ReadOrder(client.history().sales().getLast().order().number() + 1_000_000), REFUSAL);
     ask(new Buy(UNKNOWN_PRODUCT, 1), REFUSAL);
     requireRefusals(product, List.of(left(product) + 1));
-    // Detect orders from before the test through the API too, because not every store lets the
-    // grader read its files. If an order exists just below the number of the first purchase, it
-    // must be an old order.
+    // Check through the API whether the store has orders from before the test, because the grader
+    // cannot read the files of every store. Query the order number just below that of this stage's
+    // first purchase. If that order exists, it is older than the test.
     Sale first = client.history().sales().getFirst();
     if (first.order().number() > 0
         && client.history().purchases().getFirst().equals(first.call())
@@ -150,9 +151,10 @@ final class StageScripts {
   }
 
   /**
-   * Returns the last product that can still be bought, which the opening purchases avoid. With an
-   * untouched product, a stale cache fails only the stage {@code cache}, and not the other stages
-   * too.
+   * Returns the last product in the list of those that can still be bought. The first purchases of
+   * a stage avoid this product, so its cached stock is still correct even if the store never
+   * invalidates its cache. That bug then fails only the stage {@code cache}, and not the other
+   * stages too.
    */
   private String lastProduct() {
     return (budget.units() > 0 ? budget.products() : List.copyOf(stock.keySet())).getLast();
@@ -164,9 +166,10 @@ final class StageScripts {
       ask(new Buy(product, quantity), REFUSAL);
       ask(new ReadProduct(product), SUCCESS);
     }
-    // A cache may hide that a refused purchase has changed the stock. So make a real purchase,
-    // which should invalidate the cache, and read the stock again. Judge the stock only if it has
-    // changed. An unchanged stock means a stale cache, which a separate stage tests.
+    // A refused purchase may wrongly have changed the stock, while the cache still shows the old
+    // value. So make a valid purchase, which should invalidate the cache, and read the stock again.
+    // If the store shows a new value, repeat the read as one that the checker judges. If it still
+    // shows the old value, its cache is stale, and the stage "cache" tests for that.
     for (Buy buy : budget.take(1, List.of(product))) {
       ask(buy, SUCCESS);
       if (ask(new ReadProduct(product), ANYTHING).reply() instanceof ShopReply.InStock shown
@@ -222,8 +225,8 @@ final class StageScripts {
       if (left >= 3 && isCertain(product)) {
         Buy half = new Buy(product, left / 2 + 1);
         rush(Collections.nCopies(CLIENTS, half));
-        // The store may refuse all of the conflicting purchases. It must then accept the same
-        // purchase from a single client.
+        // A store is allowed to refuse all of these conflicting purchases. If it did, it must
+        // accept the same purchase when a single client sends it.
         if (left(product) == left && isCertain(product)) {
           ask(half, SUCCESS);
         }
@@ -241,9 +244,11 @@ final class StageScripts {
   }
 
   /**
-   * Checks that the store does not hang after concurrent purchases. Some of those purchases are
-   * allowed to time out. If a purchase that began at or after {@code since} did, this method sends
-   * a single purchase, and ends the stage if that times out too.
+   * Checks that the store does not hang after concurrent purchases. Those purchases are allowed to
+   * time out. If one of them timed out, this method sends one more purchase on its own, and ends
+   * the stage if that purchase times out too.
+   *
+   * @param since the time at which the concurrent purchases began; earlier timeouts are ignored
    */
   private void requireAnswer(long since) throws InterruptedException {
     for (Call call : client.history().failures()) {
@@ -363,9 +368,10 @@ final class StageScripts {
   }
 
   /**
-   * Sends a request, and ends the stage if it times out, unless errors are allowed for it ({@code
-   * TRUTH}). Otherwise a hanging store would make each further request wait for the whole time
-   * limit.
+   * Sends a request, and ends the stage if the request times out. If the stage went on, each
+   * further request to a hanging store would wait for the whole time limit. A timeout does not end
+   * the stage if {@code expected} is {@code TRUTH}, which means that the request is allowed to
+   * fail.
    */
   private Call ask(ShopRequest request, Expected expected) throws InterruptedException {
     Call call = client.ask(request, expected);
@@ -420,8 +426,9 @@ final class StageScripts {
   }
 
   /**
-   * Returns a condition that reads the orders and the stock, and holds if the checker then finds no
-   * fault. Each check reads all products, but only those orders that no earlier check has found.
+   * Returns a condition that reads the orders and the stock, and holds if {@link StageChecker} then
+   * finds no fault. Each evaluation of the condition reads the stock of all products. It skips the
+   * orders that the store has returned in an earlier evaluation.
    */
   private GradedStore.Probe ordersAndStock() {
     Set<ShopRequest> open = orderReads();

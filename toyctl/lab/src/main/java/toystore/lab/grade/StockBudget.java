@@ -9,8 +9,9 @@ import toystore.lab.grade.judge.ShopRequest.Buy;
 
 /**
  * Chooses the grader's purchases so that no product sells out, because a store may restock a
- * sold-out product automatically. A fifth of each product's stock is never bought. So a product
- * does not sell out even if a faulty store deducts some purchases twice.
+ * sold-out product automatically. The budget of a product is the number of units that the grader
+ * may still buy. A fifth of each product's stock is left out of the budget. So a product does not
+ * sell out even if a faulty store deducts some purchases twice.
  */
 final class StockBudget {
   /** The largest quantity of a purchase. */
@@ -80,8 +81,8 @@ final class StockBudget {
   }
 
   /**
-   * Returns how many purchases of average size each round can make if the remaining budget is
-   * divided equally among the rounds.
+   * Divides the remaining budget into {@code rounds} equal parts, and returns how many purchases of
+   * average quantity fit into one part.
    */
   long purchasesPerRound(int rounds) {
     return 2 * units() / (1 + largest) / rounds;

@@ -24,7 +24,10 @@ final class BenchClient {
   private static final int CONNECT_MS = 1_000;
   private static final long RECONNECT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-  /** A client sleeps at most this long before it checks again whether it must end early. */
+  /**
+   * The longest time that a client sleeps before it checks again whether the benchmark was stopped
+   * early.
+   */
   private static final long LONGEST_SLEEP_NANOS = 100_000_000;
 
   /**

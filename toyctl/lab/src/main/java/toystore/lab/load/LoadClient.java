@@ -23,8 +23,9 @@ import toystore.toyctl.cluster.ShortViews;
  * with the acknowledged purchase.
  *
  * <p>The client obeys {@code Retry-After}, and gives up a request at a deadline. It is modelled on
- * the client of the reference system, whose recorded experiment the package {@code
- * toystore.lab.recorded} repeats.
+ * the client of the reference system, an earlier toy store whose answers this store must reproduce.
+ * The package {@code toystore.lab.recorded} repeats an experiment that was recorded with that
+ * system.
  */
 public final class LoadClient {
   private static final int MAX_QUANTITY = 5;
@@ -78,8 +79,8 @@ public final class LoadClient {
 
   private void step() throws InterruptedException {
     String name = names.get(random.nextInt(names.size()));
-    // All random numbers are drawn first, so that the choices do not depend on the answers of the
-    // store.
+    // Draw all random numbers before the query, even those that may go unused. The client's choices
+    // then depend only on the seed, and not on the answers of the store.
     boolean wantsToBuy = random.nextDouble() < buyProbability;
     int drawn = random.nextInt(MAX_QUANTITY);
     ShortProduct product = query(name);

@@ -40,8 +40,8 @@ public record LoadReport(
   /** The latencies, in milliseconds, that clients observe. The time of retries is included. */
   public record Latency(long count, double p50, double p90, double p99, double max) {
     /**
-     * The number of requests that must be slower than a percentile for it to be reliable. With
-     * fewer, the percentile is mostly noise.
+     * The smallest number of requests that must lie above a percentile for that percentile to be
+     * reliable. With fewer requests, the percentile is mostly noise.
      */
     private static final int SLOWER = 10;
 

@@ -69,7 +69,8 @@ sealed interface ChangedFile {
   }
 
   private byte[] original() throws IOException {
-    // The class path of toyctl includes the classes of all kinds of nodes.
+    // This process (toyctl) can read the original file itself, because its class path includes the
+    // classes of all kinds of nodes.
     try (InputStream in = ChangedFile.class.getClassLoader().getResourceAsStream(path())) {
       if (in == null) {
         throw new IllegalStateException(path() + " is not on the class path");

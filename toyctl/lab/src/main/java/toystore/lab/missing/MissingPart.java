@@ -9,8 +9,8 @@ import toystore.lab.missing.ChangedFile.Result;
 import toystore.settings.Role;
 
 /**
- * A safety mechanism that a demo can disable, to show which of the store's guarantees (its
- * promises) breaks without it.
+ * A safety mechanism, or "part", of the store that a demo can disable. The demo then shows which of
+ * the store's guarantees, called promises, breaks without this part.
  */
 public enum MissingPart {
   /** Nothing is disabled. The store is expected to keep all its promises. */
@@ -43,8 +43,9 @@ public enum MissingPart {
       "the same key was answered with order \\d+ and with order \\d+",
       new Method("toystore.order.log.table.UnwrittenOrders", "byOrderId", Result.NULL),
       new Method("toystore.db.storage.IdIndex", "mayContain", Result.FALSE),
-      // Also disable the integrity check of the id index. Otherwise the background check would find
-      // the duplicate order and halt the node.
+      // Also disable the check that a search for an order's id finds that same order. The node runs
+      // this check in the background. The check would fail for the duplicate order, and would halt
+      // the node.
       new Method("toystore.db.storage.IdIndex", "leadsTo", Result.TRUE)),
 
   LEASE(
@@ -66,8 +67,8 @@ public enum MissingPart {
    * Describes a part and the patches that disable it.
    *
    * @param role the role of the nodes in which this part is disabled
-   * @param evidence a regular expression that matches the checker's findings about this broken
-   *     promise
+   * @param evidence a regular expression that matches the messages with which the demo's
+   *     consistency check reports that {@code promise} is broken
    */
   MissingPart(Role role, String effect, String promise, String evidence, ChangedFile... changes) {
     this.role = role;
@@ -97,7 +98,10 @@ public enum MissingPart {
     return promise;
   }
 
-  /** Returns those of the checker's findings that show that this part's promise is broken. */
+  /**
+   * Filters the findings of the demo's consistency check, and returns those that show that this
+   * part's promise is broken.
+   */
   List<String> evidence(List<String> findings) {
     return findings.stream().filter(finding -> finding.matches(evidence)).toList();
   }

@@ -50,23 +50,24 @@ public final class MissingPartDemo {
   private static final Duration STALE_READS = Duration.ofSeconds(1);
 
   /**
-   * The time limit of the final check if a mechanism is disabled. It is short, because one replica
-   * never catches up if the quorum rule is disabled. It cannot be much shorter, because the other
-   * replicas need several seconds to answer on a busy machine.
+   * The time limit of each step of the final check if a mechanism is disabled. The check waits for
+   * the replicas to catch up. In the demo without the quorum rule, one replica never does, so the
+   * limit is short. It cannot be much shorter, because the other replicas need several seconds to
+   * answer on a busy machine.
    */
   private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(10);
 
   /**
-   * The workload of every demo except that of the lease. It makes few purchases per second, so that
-   * every lost order fits into the limited list of findings. Many purchases repeat an earlier
-   * purchase with the same key.
+   * The workload of every demo except the one that disables the expiry of leases. It makes few
+   * purchases per second, so that few orders are lost and the report, which lists a limited number
+   * of findings, can show them all. Many purchases repeat an earlier purchase with the same key.
    */
   private static final WorkloadProfile BUYERS =
       new WorkloadProfile(0.7, 0.2, 0.3, 3, Duration.ofMillis(40));
 
   /**
-   * The workload of the lease demo. Purchases, which invalidate cached products, are so rare that
-   * the caches contain most products most of the time.
+   * The workload of the demo that disables the expiry of leases. Purchases, which invalidate cached
+   * products, are so rare that the caches contain most products most of the time.
    */
   private static final WorkloadProfile READERS =
       new WorkloadProfile(0.05, 0, 0, 3, Duration.ofMillis(5));
@@ -104,9 +105,10 @@ public final class MissingPartDemo {
     Path changes = Files.createTempDirectory("toystore-changes");
     try {
       missing.writeChangesTo(changes);
-      // Disable the quorum rule only later, just before the fault. Without that rule, any change of
+      // Disable the mechanism at once, unless it is the quorum rule, by which a commit needs a
+      // majority. That rule is disabled just before the fault. Without the rule, any change of
       // leader can leave the old leader with committed entries that the other replicas never
-      // accept. On a busy machine, this could happen while the store is still starting.
+      // accept. On a busy machine, the leader could change while the store is still starting.
       if (missing != MissingPart.QUORUM) {
         ChangedFile.disableMethodsIn(changes);
       }
@@ -180,10 +182,10 @@ public final class MissingPartDemo {
    * Repeats a fault until a client has noticed the broken promise, but at most {@link #ATTEMPTS}
    * times.
    *
-   * <p>A single attempt can be harmless by chance. For example, a product may be missing from the
-   * cache when the front end is cut off. All clients of that front end then soon block on this
-   * product, and never read a stale product. Or the kernel may write the unsynced orders to the
-   * disk just before the power fails.
+   * <p>A single attempt can be harmless by chance. In the lease demo, a product may be missing from
+   * the cache when the front end is cut off from the catalog. Each client of that front end soon
+   * asks for this product and blocks, so it reads no stale product. In the fsync demo, the kernel
+   * may write the unsynced orders to the disk just before the power fails.
    */
   private void repeatUntilNoticed(ChaosExperiment experiment, FaultAction fault)
       throws IOException, InterruptedException {
@@ -229,8 +231,9 @@ public final class MissingPartDemo {
         store.names(Role.FRONTEND).getLast(),
         store.names(Role.CATALOG),
         () -> {
-          // The first purchase during the cut completes only when the front end's lease has
-          // expired. The front end's cache can be stale only after this purchase.
+          // The catalog cannot invalidate this front end's cache during the cut. So it delays the
+          // first purchase until the front end's lease has expired. Wait for that purchase, because
+          // the cache can be stale only afterwards.
           experiment.awaitPurchases(1);
           Thread.sleep(STALE_READS);
         });

@@ -96,8 +96,8 @@ public record Dialects(
 
   private ShopReply product(Answer answer) {
     Long quantity = number(value(answer, AnswerField.STOCK, answer.data.path("quantity")));
-    // If a JSON Pointer is configured for the stock, the answer needs no field "name", because the
-    // product's name may be an object key instead.
+    // If the store's YAML file gives a JSON Pointer for the stock, do not require a field "name".
+    // The product's name may then be an object key instead, as in /data/Tux/quantity.
     boolean described = fields.containsKey(AnswerField.STOCK);
     String name = answer.data.path("name").stringValue(null);
     if (quantity != null && name == null && !described) {
@@ -115,8 +115,9 @@ public record Dialects(
   }
 
   /**
-   * Returns the price from its default location. That is the payload's field {@code price} or,
-   * failing that, the field {@code price} in the object that contains the stock.
+   * Returns the price from its default location, which is the payload's field {@code price}. If
+   * that field is missing and the stock has a configured JSON Pointer, returns the field {@code
+   * price} next to the stock.
    */
   private JsonNode usualPrice(Answer answer) {
     String stock = fields.get(AnswerField.STOCK);

@@ -53,8 +53,8 @@ public record RecordComparison(
   }
 
   /**
-   * Removes the suspected cause from a finding if this comparison disproves it. Faulty replication
-   * cannot be the cause if all replicas have all orders. Any other finding is returned unchanged.
+   * Returns the finding without its suspected cause if that cause is faulty replication, but this
+   * comparison shows that all replicas have all orders. Returns any other finding unchanged.
    */
   public GradeFinding review(GradeFinding finding) {
     return agrees() && Stream.of(NOT_COPIED, NEVER_COPIED, NO_CATCH_UP).anyMatch(finding::hasCause)
@@ -65,9 +65,9 @@ public record RecordComparison(
   /**
    * Compares the stored orders of the replicas with each other and with the acknowledged sales.
    *
-   * @param before snapshots taken before any node was killed. A difference that already exists in
-   *     these snapshots is never attributed to a kill. It is reported only if the order was sold in
-   *     this stage
+   * @param before snapshots taken before any node was killed. If the replicas already differ about
+   *     an order in these snapshots, no kill is blamed for that difference. The difference is
+   *     reported only if a client placed the order in this stage
    */
   public static RecordComparison of(Records now, List<Records> before, StageHistory history) {
     Map<ShopOrder, Sale> sales = new LinkedHashMap<>();
@@ -140,9 +140,9 @@ public record RecordComparison(
   }
 
   /**
-   * Counts how often each order occurs in the rows of one replica, or returns empty if the count is
-   * unreliable. It is unreliable if a sold order seems to be missing, but its product name appears
-   * in a row that the layout cannot parse. That row may be the order.
+   * Counts how often each order occurs in the rows of one replica's file, or returns empty if the
+   * count is unreliable. It is unreliable if an acknowledged order seems to be missing, but the
+   * order's product name appears in a row that cannot be parsed. That row may contain the order.
    */
   private static Optional<Map<ShopOrder, Integer>> countIfReadable(
       RecordLayout layout, List<Map<String, String>> rows, Map<ShopOrder, Sale> sales) {
@@ -190,8 +190,9 @@ public record RecordComparison(
                     asBought(order, history).inWords(),
                     sale.isPresent() ? "was acknowledged" : "was not acknowledged in this stage",
                     where),
-            // If all replicas have the same number of orders, a replica may have stored the order
-            // under a different number. So do not claim that it was never copied.
+            // If all replicas have equally many orders, the replica that seems to lack this order
+            // may have stored it under a different order number. So do not claim that the order was
+            // never copied.
             cause == NEVER_COPIED && equallyMany ? UNKNOWN : cause,
             history.withKill(beforeKills ? 0 : Long.MAX_VALUE, sale.map(Sale::call).stream())));
   }

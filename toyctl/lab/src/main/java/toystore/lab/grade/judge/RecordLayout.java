@@ -51,9 +51,9 @@ record RecordLayout(String number, String name, String quantity) {
   }
 
   /**
-   * Adds a row for this JSON object or array, and for each one nested in it. A row also includes
-   * its key or index in the parent, and the parent's scalar fields, because any of these can be the
-   * order number.
+   * Adds a row for this JSON object or array, and for each object or array nested in it. Besides
+   * its own scalar values, a nested row gets its key or index in the parent, and the parent's
+   * scalar values. A store may keep the order number in any of these.
    */
   private static void addRows(
       JsonNode json, Map<String, String> around, List<Map<String, String>> rows) {
@@ -94,9 +94,11 @@ record RecordLayout(String number, String name, String quantity) {
   }
 
   /**
-   * Returns the layout that matches the {@code known} orders in the most rows of all replicas.
-   * Returns empty unless that layout finds more than half of these orders on at least one replica,
-   * because a few rows can match by chance.
+   * Infers the layout from the acknowledged orders in {@code known}. Returns the layout with which
+   * the most rows, over all replicas, parse as one of these orders.
+   *
+   * <p>A few rows can match by chance. So this method returns empty unless the best layout finds
+   * more than half of the acknowledged orders on at least one replica.
    */
   static Optional<RecordLayout> learn(
       Collection<List<Map<String, String>>> replicas, Set<ShopOrder> known) {

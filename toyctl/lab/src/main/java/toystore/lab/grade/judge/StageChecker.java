@@ -30,8 +30,8 @@ import toystore.lab.grade.judge.StageHistory.Sale;
 
 /**
  * Checks the recorded requests of one grading stage for faults that clients can observe. The same
- * rules apply to all stages. The stages differ only in the requests that they send and in the
- * answer that they {@linkplain Expected expect} to each request.
+ * rules apply to all stages. The stages differ only in the requests that they send, and in the
+ * {@linkplain Expected expected outcome} of each request.
  */
 public record StageChecker(StageHistory history) {
   public List<GradeFinding> findings() {
@@ -87,9 +87,10 @@ public record StageChecker(StageHistory history) {
   /**
    * Returns the likely cause of a failed request.
    *
-   * <p>The cause is an unexpected format of the request or answer only if no request of this kind
-   * has ever succeeded, and never after a timeout. The cause is a missing failover only if a killed
-   * node is still down and the store has sold nothing since the kill.
+   * <p>After a timeout, the cause is always a hanging store. An unexpected format of the request or
+   * answer is blamed only if no node has been killed and no request of this kind has succeeded. A
+   * missing failover is blamed only if a killed node is still down and the store has sold nothing
+   * since the kill.
    */
   private UsualCause whyFailed(Call call) {
     if (call.reply().timedOut()) {
@@ -110,9 +111,10 @@ public record StageChecker(StageHistory history) {
   }
 
   /**
-   * Returns the likely cause why a query did not return an acknowledged order. An error shows that
-   * the order is lost only if the store was serving other requests in the same period. Otherwise
-   * the query is treated like any other failed request.
+   * Returns the likely cause why a query did not return an acknowledged order. If the query got an
+   * error, the store may have lost the order, or may just have been unavailable. This method
+   * assumes a loss only if other requests succeeded, with no kill or restart between them and the
+   * query. Otherwise it treats the query like any other failed request.
    */
   private UsualCause whyLost(Call sale, Call read) {
     Kill kill = history.lastKill(read.end()).orElse(null);
@@ -131,8 +133,9 @@ public record StageChecker(StageHistory history) {
 
   /**
    * Returns the likely cause why two sales got the same order number. The cause is unknown if the
-   * store's first two numbers are not consecutive. That store may take its numbers from a clock
-   * instead of a counter, and such numbers can repeat at any time.
+   * first two order numbers of this stage are not consecutive. The store may then take its numbers
+   * from a clock instead of a counter, and numbers from a clock can repeat without any kill or
+   * race.
    */
   private UsualCause whyRepeated(Sale earlier, Sale later) {
     List<Sale> sales = history.sales();
@@ -145,8 +148,9 @@ public record StageChecker(StageHistory history) {
     if (first.overlaps(second)) {
       return forgotten == UNKNOWN ? RACE : UNKNOWN;
     }
-    // If the store still returned the earlier order in the period of the second purchase, its
-    // leader had not lost that order.
+    // A leader that has lost the earlier order would reuse its number. Rule out this cause if a
+    // query still returned the earlier order, with no kill or restart between that query and the
+    // second purchase.
     boolean shown =
         history
             .successesInSamePhase(second)
@@ -210,9 +214,10 @@ public record StageChecker(StageHistory history) {
   }
 
   /**
-   * Returns whether the answer to an order query contradicts an acknowledged sale. A different
-   * order always does. An error does if the query had to succeed or was the last attempt. Where
-   * errors are allowed, the grader retries the query, so it ignores the errors of earlier attempts.
+   * Returns whether the answer to an order query contradicts an acknowledged sale. An answer with a
+   * different order is always a contradiction. An error is a contradiction only if the query had to
+   * succeed, or if it was the last attempt. The errors of earlier attempts are ignored, because the
+   * grader retries a query that is allowed to fail.
    */
   static boolean contradicts(Call read, Sale sale, boolean isLast) {
     return read.reply() instanceof Found(ShopOrder shown)

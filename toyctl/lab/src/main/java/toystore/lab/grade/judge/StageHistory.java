@@ -52,10 +52,17 @@ public record StageHistory(List<StageEvent> events) {
   }
 
   /**
-   * Returns whether it is unknown if a purchase took effect. That is the case without a readable
-   * answer. It is also the case after an error, if the status was 502 to 504, if the store may not
-   * have been ready, or if a node had been killed before. An error for a purchase that had to be
-   * refused always means that it had no effect.
+   * Returns whether the outcome of a purchase is unknown. The outcome is unknown if the purchase
+   * got no readable answer. It is also unknown if the purchase got an error in one of these cases:
+   *
+   * <ul>
+   *   <li>The status was 502 to 504.
+   *   <li>The purchase only probed a store that may not have been ready.
+   *   <li>A node had been killed before the error arrived.
+   * </ul>
+   *
+   * <p>These cases do not apply to an invalid purchase that the store had to refuse. An error for
+   * that purchase always means that it had no effect.
    */
   public boolean isUnknown(Call purchase) {
     return switch (purchase.reply()) {
@@ -93,8 +100,9 @@ public record StageHistory(List<StageEvent> events) {
   }
 
   /**
-   * Returns the events in {@code shown}, plus the last kill up to {@code time} and the restart of
-   * the killed node, if that also happened by then.
+   * Returns the events to list as evidence for a finding. These are the events in {@code shown},
+   * and the last kill up to {@code time}. If the killed node was restarted by that time, the
+   * restart is included too.
    */
   Stream<StageEvent> withKill(long time, Stream<? extends StageEvent> shown) {
     long since = lastKill(time).map(Kill::begin).orElse(Long.MAX_VALUE);
@@ -130,8 +138,8 @@ public record StageHistory(List<StageEvent> events) {
   }
 
   /**
-   * Returns the likely cause why the replica that is the leader at the given time lacks the order
-   * of an earlier sale.
+   * Returns the likely cause why the store's leader, at the given time, lacks the order that an
+   * earlier purchase placed.
    */
   UsualCause whyForgotten(Call sale, long time) {
     Kill kill = lastKill(time).orElse(null);
@@ -143,9 +151,10 @@ public record StageHistory(List<StageEvent> events) {
   }
 
   /**
-   * Returns the likely cause why a replica lacks the order of a sale. The cause is unknown if any
-   * node was killed during the sale, or if this replica was killed after it. In those cases, the
-   * replica may either have lost the order or never have received it.
+   * Returns the likely cause why a replica lacks the order that a purchase placed. If the replica
+   * was down when the purchase began, it has failed to catch up. Otherwise the cause is unknown if
+   * any node was killed during the purchase, or if this replica was killed afterwards. In those two
+   * cases, the replica may either have lost the order or never have received it.
    */
   UsualCause whyMissing(Call sale, String replica) {
     List<Kill> own = all(Kill.class).filter(kill -> kill.node().equals(replica)).toList();

@@ -59,8 +59,9 @@ record StockSums(StageHistory history) {
   }
 
   private Optional<GradeFinding> wrongSum(String product, Call first, List<Call> reads) {
-    // Check every successful read that had to succeed. Where errors are allowed (TRUTH), the grader
-    // retries until the stock is right, so check only the last read.
+    // Check every successful read that was required to succeed. A read with the expectation TRUTH
+    // is allowed to fail, and the grader repeats it until the stock is right. So check a TRUTH read
+    // only if it is the last read of the product.
     Call last = reads.getLast();
     return reads.stream()
         .filter(read ->
@@ -122,9 +123,10 @@ record StockSums(StageHistory history) {
   }
 
   /**
-   * Returns the likely cause of a wrong stock. A stale cache is the cause only if the stock is too
-   * high and the store returned the same value before a purchase. A restart of all nodes empties
-   * the cache, so values from before such a restart are ignored.
+   * Returns the likely cause of a wrong stock. A stale cache is blamed only if the stock is too
+   * high, and the store had already returned the same value before one of the purchases. A restart
+   * of all nodes empties the cache, so values that the store returned before that restart are
+   * ignored.
    */
   private UsualCause cause(Call read, boolean tooHigh, List<Call> reads, List<Call> purchases) {
     Optional<Kill> kill = history.lastKill(read.end());

@@ -10,13 +10,13 @@ import toystore.lab.grade.judge.StageEvent.Return;
 import toystore.lab.grade.judge.StageHistory.Sale;
 
 /**
- * Checks the order queries that the grader has sent since the last kill, when only some replicas
- * are still running. The store is allowed to be unavailable in this situation, and its errors for
- * "not found" and "unavailable" can look alike.
+ * Checks the order queries that the grader has sent since its last kill of a node, while only some
+ * replicas are still running. The store is allowed to be unavailable in this situation, and its
+ * errors for "not found" and "unavailable" can look alike.
  *
  * <p>So an order is reported as missing only with evidence that the store was available both before
  * and after the failed query. The evidence is a successful purchase, or a successful query of an
- * earlier order.
+ * older order.
  *
  * @param sales the acknowledged sales whose orders the grader has queried
  * @param left the replicas that are still running. The last one is expected to be the leader
@@ -53,13 +53,14 @@ public record SurvivorReads(StageHistory history, List<Sale> sales, List<String>
   }
 
   /**
-   * Returns a finding if a query of this order failed between two requests that show that the
-   * replicas were available.
+   * Returns a finding if a query of this sale's order failed although the replicas were available.
+   * One successful request before the query and one after it must show that they were available.
    *
-   * <p>A successful purchase always shows that, because a cache cannot sell. A successful query of
-   * an earlier order might instead come from a cache in the front end. So it is evidence only if
-   * this order was also read before the kill. A cache would then have kept this order longer than
-   * the earlier one.
+   * <p>A successful purchase always shows this, because a cache cannot answer a purchase. A
+   * successful query of an older order might instead come from a cache in the front end. So that
+   * query is evidence only if the grader also read this sale's order before the kill. In that case,
+   * a cache that still had the older order would also have this newer one, and the query for it
+   * would not have failed.
    */
   private Optional<GradeFinding> missing(Sale sale) {
     Stream<Call> earlier =

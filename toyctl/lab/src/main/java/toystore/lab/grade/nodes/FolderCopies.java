@@ -28,8 +28,8 @@ import toystore.toyctl.cluster.ToyctlException;
 
 /**
  * Manages the temporary copies of a graded store's folder. The store is built and run in these
- * copies, so that the student's files never change. The build and all test stages use the same
- * path, because a build can embed that path in its output.
+ * copies, so that the student's files never change. The copy for the build and the copy for each
+ * test stage are all made at the same path, because a build can embed that path in its output.
  */
 public final class FolderCopies implements AutoCloseable {
   /**

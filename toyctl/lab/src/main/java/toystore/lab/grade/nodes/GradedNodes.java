@@ -151,8 +151,8 @@ public final class GradedNodes implements AutoCloseable {
           IN_USE.matcher(process.output()).find()
               || (blocked && ended && !showsOtherCause(process));
       if (!mayRepeat || !lacksPort) {
-        // This node may have failed because a node that was started earlier has exited over a port
-        // in use. In that case, ended() throws LatePortFailure.
+        // This node may have failed only because a node that was started earlier has since exited
+        // with "address already in use". Call ended(), which throws LatePortFailure in that case.
         var _ = ended();
         return Optional.of(
             ended
@@ -211,11 +211,12 @@ public final class GradedNodes implements AutoCloseable {
   }
 
   /**
-   * Returns a node that has exited although the grader did not kill it, if there is one.
+   * Returns the problem of a node that has exited although the grader did not kill it, or empty if
+   * there is no such node.
    *
    * @throws LatePortFailure if the node exited because a port was in use and no {@linkplain
-   *     #setGracePeriod grace period} is set. With a grace period, {@link #start} could have
-   *     noticed the failure and retried
+   *     #setGracePeriod grace period} is set. The caller can then repeat the stage with a grace
+   *     period, which lets {@link #start} notice this failure and retry
    */
   public Optional<Trouble> ended() {
     Optional<Trouble> ended =
@@ -231,8 +232,8 @@ public final class GradedNodes implements AutoCloseable {
   }
 
   /**
-   * Returns a report of the given problem for the front end, which is still running, with the last
-   * lines of its output.
+   * Returns a {@link Trouble} that attributes the given problem to the front end, and includes the
+   * last lines of the front end's output. The front end keeps running.
    */
   public Trouble atFrontEnd(String problem) {
     Node front =
@@ -256,8 +257,8 @@ public final class GradedNodes implements AutoCloseable {
 
   /**
    * Kills a node, and waits only until its port is closed. Waiting for all its processes to exit
-   * can take a second. In that time, the store could detect the crash before any client request
-   * runs into it.
+   * can take a second. In that time, the other nodes could detect the crash and fail over, and the
+   * grader's next request would not test how the store handles a dead node.
    */
   public void crash(Node node) throws InterruptedException {
     killWithoutWaiting(node);

@@ -29,14 +29,16 @@ import toystore.toyctl.cluster.process.DetachedProcess;
  */
 final class ShellProcess implements AutoCloseable {
   /**
-   * A bash script that runs the command {@code $1} in its own process group, and kills that group
-   * when the script's standard input is closed. One signal thus kills all processes at once. The
-   * input is also closed if the grader itself is killed.
+   * A bash script that runs the command {@code $1} in its own process group, so that one signal can
+   * kill all processes of the command at once. The script kills that process group when the
+   * script's standard input is closed. This also happens if the grader itself is killed.
    *
    * <p>The command reads its input from the file {@code $2}. If that file does not exist, the
-   * script creates it as a named pipe, which never delivers data or an end of file. The script
-   * turns job control off right after starting the command. Otherwise {@code wait} would return
-   * when the command is paused.
+   * script creates it as a named pipe, which never delivers data or an end of file.
+   *
+   * <p>The script needs job control ({@code set -m}) to create the process group, and turns it off
+   * again right after starting the command. With job control on, {@code wait} would return as soon
+   * as the grader pauses the command.
    */
   private static final String WRAPPER =
       """
@@ -181,9 +183,9 @@ final class ShellProcess implements AutoCloseable {
   }
 
   /**
-   * Records the current descendant processes, so that {@link #close} can wait for them. The
-   * environment of an exiting process can no longer be read, so {@code close} could not find it by
-   * {@link #MARK}.
+   * Records the current descendant processes, so that {@link #close} can wait for them. That method
+   * also searches for processes that have the environment variable {@link #MARK}. But the search
+   * misses a process that is already exiting, because its environment cannot be read.
    */
   void rememberProcesses() {
     process.descendants().forEach(started::add);
@@ -230,9 +232,10 @@ final class ShellProcess implements AutoCloseable {
     while (alive && !deadline.passed()) {
       interrupted |= Thread.interrupted();
       LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
-      // Give the wrapper script up to half of the time limit to exit before killing the marked
-      // processes, which include the wrapper. On systems that do not expose the environment of
-      // processes, the grader relies on the wrapper to kill the process group.
+      // The wrapper script has the MARK variable too, so killing all processes with that variable
+      // would kill the wrapper. First give the wrapper up to half of the time limit to kill the
+      // process group and exit. On systems that do not expose the environment of processes, the
+      // grader depends on the wrapper for this.
       if (!isRunning() || deadline.left().compareTo(END_LIMIT.dividedBy(2)) < 0) {
         ProcessHandle.allProcesses().filter(this::isMarked).forEach(started::add);
         started.removeIf(each -> !ProcessLiveness.isAlive(each));

@@ -13,14 +13,14 @@ import toystore.lab.grade.judge.AnswerField;
  * StoreFileReader} has validated it.
  *
  * @param url the URL of the front end, which is on the loopback interface
- * @param products the products to test with. If empty, the grader uses those of its ten default
- *     products that the store has
+ * @param products the products to test with. If the list is empty, the grader tries ten default
+ *     product names, and uses those that exist in the store
  * @param fields the JSON Pointer of each field that the store's answers have in a nonstandard
  *     location
  * @param purchase the template for the body of a purchase request, in which the values {@code
  *     {name}} and {@code {quantity}} are placeholders
- * @param otherForms those of the YAML keys {@code routes}, {@code fields} and {@code purchase} that
- *     the file uses to describe deviations from the standard API
+ * @param otherForms the names of the file's sections that describe deviations from the standard
+ *     API. The possible names are {@code routes}, {@code fields} and {@code purchase}
  * @param nodes the nodes, in the order in which they are started
  */
 public record StoreFile(
