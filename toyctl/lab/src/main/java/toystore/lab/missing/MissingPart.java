@@ -46,7 +46,7 @@ public enum MissingPart {
       // Also disable the check that a search for an order's id finds that same order. The node runs
       // this check in the background. The check would fail for the duplicate order, and would halt
       // the node.
-      new Method("toystore.db.storage.IdIndex", "leadsTo", Result.TRUE)),
+      new Method("toystore.db.storage.IdIndex", "isFirstMatch", Result.TRUE)),
 
   LEASE(
       Role.FRONTEND,
