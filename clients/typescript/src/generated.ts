@@ -388,7 +388,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Returns the reserved units to the stock, or gives up the place in a queue.
+         * Returns the reserved units to the stock, or gives up the position in a queue.
          * @description A repeat has no further effect, and needs no key. The reason of a refusal is `confirmed` or
          *     `expired`. After the refusal `expired`, no confirm can succeed. Needs the role `buy`.
          */
@@ -550,14 +550,14 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Returns how many are admitted at a place now.
+         * Returns how many tickets and seats are admitted at a door now.
          * @description An unknown name has no admissions. Needs the role `door`.
          */
         get: operations["countAdmissions"];
         put?: never;
         /**
-         * Admits the holder of a code at a place, or undoes that.
-         * @description Of any number of requests with different keys, exactly one admits a ticket at a place. The
+         * Admits the holder of a code at a door, or undoes that.
+         * @description Of any number of requests with different keys, exactly one admits a ticket at a door. The
          *     reason of a refusal is the first of `replaced`, `cancelled`, `wrong_place`,
          *     `already_admitted` and `too_many` that applies. That of an undo is `replaced` or
          *     `not_admitted`. Needs the role `door`.
@@ -597,10 +597,10 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Returns the sold and the cancelled units with their money.
+         * Returns the ordered and the cancelled units with their money.
          * @description Units and money count on the day on which they happened. So a cancellation counts with its
-         *     amount on its own day, also if its order is before `from` or archived. The report shows one
-         *     moment, and has everything that was acknowledged before the request.
+         *     amount on its own day, also if its order is before `from` or archived. The report shows the
+         *     store at one time, and has everything that was acknowledged before the request.
          *
          *     The first request for a range and a zone counts all orders, and a repetition at the same front
          *     end only the new ones. After status 503, a repetition continues the work. A report with more
@@ -645,7 +645,8 @@ export interface paths {
         /**
          * Returns each sale, refund and payout of some days, oldest first.
          * @description They add up to `/reports/sales` and `/reports/takings`. Follow `Link` until there is none, also
-         *     after an empty page. All pages show the moment of the first one. Needs the role `sell`.
+         *     after an empty page. All pages show the store as it was at the time of the first one. Needs the
+         *     role `sell`.
          */
         get: operations["listBookings"];
         put?: never;
@@ -979,7 +980,7 @@ export interface components {
              *     `add-pool` and `count`. Required for these actions, and not allowed otherwise. Only
              *     `adjust` takes a number below 0. One change moves at most 1000000000 units. For an
              *     unlimited stock, give `add`, `add-pool` or `count` the number 1000000000000, or the text
-             *     `unlimited` in its place. The store shows that number less the units that are taken.
+             *     `unlimited` instead. The store shows that number less the units that are taken.
              */
             quantity?: number;
             /**
@@ -1327,7 +1328,7 @@ export interface components {
              * @description The cancelled units, restocked or not.
              */
             cancelled: number;
-            /** @description The price of the sold units. */
+            /** @description The price of the ordered units. */
             revenue: Money;
             /** @description The amounts of the cancellations, whether the shop pays them back or not. */
             refunded: Money;
@@ -1347,7 +1348,7 @@ export interface components {
              * @description The cancelled units, restocked or not.
              */
             cancelled: number;
-            /** @description The price of the sold units. */
+            /** @description The price of the ordered units. */
             revenue: Money;
             /** @description The amounts of the cancellations, whether the shop pays them back or not. */
             refunded: Money;
@@ -1381,7 +1382,7 @@ export interface components {
         /** @description The row without `paid_by` has all that the shop has moved. */
         Takings: {
             paid_by?: components["schemas"]["PaidBy"];
-            /** @description The price of the sold units. */
+            /** @description The price of the ordered units. */
             revenue: Money;
             /** @description The amounts of the cancellations and payouts. Under `owed`, a payout counts as negative. */
             refunded: Money;
@@ -1407,7 +1408,7 @@ export interface components {
              * @description The cancelled units, restocked or not.
              */
             cancelled: number;
-            /** @description The price of the sold units. */
+            /** @description The price of the ordered units. */
             revenue: Money;
             /** @description The amount of a refund or a payout. */
             refunded: Money;
@@ -1446,7 +1447,7 @@ export interface components {
             /**
              * Format: int64
              * @description At most this many checkouts wait before this one. Present while the checkout waits and
-             *     has a place. It never grows.
+             *     has a position in the queue. It never grows.
              */
             ahead?: number;
             total: components["schemas"]["Total"];
@@ -1517,11 +1518,11 @@ export interface components {
          *     matter. A text that is no code gets status 404.
          */
         TypedCode: string;
-        /** @description A pool from which a ticket took units, or its product if it took none. */
+        /** @description A door. It is a pool from which a ticket took units, or the ticket's product if it took none. */
         Place: string;
         /**
          * Format: int64
-         * @description The units that the ticket took of the pool, or 1 at its product.
+         * @description The seats that the ticket took of the door's pool, or 1 if the door is its product.
          */
         Places: number;
         /**
@@ -1596,7 +1597,7 @@ export interface components {
             tickets: number;
             /**
              * Format: int64
-             * @description The units that these tickets took of the pool.
+             * @description The seats that these tickets took of the pool.
              */
             places: number;
         };
@@ -1831,17 +1832,17 @@ export interface components {
          *     - `not_open`: the sale opens at `opens_at`.
          *     - `closed`: the sale has closed.
          *     - `others_waiting`: checkouts in a queue come first.
-         *     - `already_waiting`: the customer has a place in this queue.
+         *     - `already_waiting`: the customer already has a position in this queue.
          *     - `queue_full`: the store has no room for another waiting checkout.
          *     - `waiting`: the checkout has not had its turn yet.
          *     - `in_use`: a product on sale uses the pool that would be retired, or the call-off of the
          *       pool that would be opened is still running.
          *     - `replaced`: the `ticket` has a newer code.
          *     - `cancelled`: the `ticket`, or one of the `units` of a cancellation, is cancelled.
-         *     - `wrong_place`: the `ticket` is not valid at this place.
-         *     - `already_admitted`: the `ticket` is admitted at this place, or a cancellation with
+         *     - `wrong_place`: the `ticket` is not valid at this door.
+         *     - `already_admitted`: the `ticket` is admitted at this door, or a cancellation with
          *       `if_unused` would take a ticket that was admitted.
-         *     - `not_admitted`: the `ticket` has no admission at this place, or not the one that the undo names.
+         *     - `not_admitted`: the `ticket` has no admission at this door, or not the one that the undo names.
          *     - `too_much`: the order has only `remaining_amount` left to refund.
          *     - `already_refunded`: the order has a cancellation with this label in `once`, or a payout
          *       finds that nothing is owed.
@@ -4045,7 +4046,7 @@ export interface operations {
                  * @example Europe/Berlin
                  */
                 zone?: components["parameters"]["Zone"];
-                /** @description The place from the `Link` of the previous page. */
+                /** @description The cursor from the `Link` of the previous page. */
                 after?: string;
             };
             header?: never;
@@ -4069,7 +4070,7 @@ export interface operations {
                 };
             };
             400: components["responses"]["Invalid"];
-            /** @description The range reaches into archived orders, or a restore has lost the place. */
+            /** @description The range reaches into archived orders, or a restore has lost the data that the cursor points to. */
             410: components["responses"]["EventGone"];
             503: components["responses"]["Unavailable"];
             default: components["responses"]["Error"];
