@@ -47,7 +47,12 @@ public final class TokenRegistry {
   private volatile CountDownLatch renewal = new CountDownLatch(1);
 
   // The lock of this object guards the other fields.
+  /**
+   * The tag with which the order leader identifies its current list of tokens, or an empty string
+   * before the takeover.
+   */
   private String tag = "";
+
   private List<StoredToken> loggedTokens = List.of();
   private List<StoredToken> fileTokens = List.of();
   private List<TokenChange> changes = List.of();
@@ -137,10 +142,11 @@ public final class TokenRegistry {
    * Rebuilds the map of accepted tokens. Before the takeover, these are the tokens of this host's
    * token file. After it, they are the tokens that the order leader has reported.
    *
-   * <p>After the takeover, toyctl can still record changes of tokens in this host's files. A
-   * revocation there takes effect at once, even before it is in the Raft log. A new token there is
-   * accepted only when the order leader reports it. The leader recognises a change that is sent
-   * twice by its id, so a repeated change cannot bring back a token that was revoked later.
+   * <p>After the takeover, toyctl can still record changes of tokens in this host's files, and
+   * {@link #poll} sends these changes to the order leader. A revoked token is refused at once, even
+   * before the revocation is in the Raft log. A new token is accepted only when the order leader
+   * reports it. Each change has an id, and the leader ignores an id that it has already seen. So a
+   * change that is sent twice cannot bring back a token that was revoked in between.
    */
   private void publish() {
     Map<String, AccessToken> tokens = new HashMap<>();

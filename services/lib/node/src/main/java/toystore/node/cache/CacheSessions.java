@@ -147,8 +147,9 @@ public class CacheSessions {
    * for only one lease time after it began to lead, and then assumes that all earlier leases have
    * expired.
    *
-   * @param confirmationAge how long, at most, before the arrival of the request this catalog began
-   *     to confirm that it leads. The granted lease is shorter by this time
+   * @param confirmationAge the time since this catalog was last certain to be the leader, or zero
+   *     if it has confirmed its leadership after the renewal arrived. The granted lease is shorter
+   *     by this time, so that it expires before the wait of a new leader ends
    */
   public synchronized CacheLeaseMessages.Grant renew(
       CacheLeaseMessages.Renewal renewal, Duration confirmationAge) {

@@ -9,7 +9,7 @@ import toystore.internal.http.ShortProduct;
  * catalog announces a change before it proposes the change to the Raft log. From the announcement
  * until the end of the change, caches must not store the affected products. All caches remove these
  * products while the Raft log makes the change durable. Then the catalog publishes the change, and
- * the change ends. If the command is refused or its outcome is unknown, the change ends without
+ * the change ends. If the proposed change is refused or its outcome is unknown, it ends without
  * being published.
  */
 class PendingChange {

@@ -19,9 +19,9 @@ import toystore.internal.text.Spelling;
  */
 class PublishedProducts {
   /**
-   * The largest number of products among which a similar name is searched. When a client asks for
-   * an unknown product, the answer suggests a similar name, unless there are more products than
-   * this. The search takes about 50 ns for each product, and many clients can request unknown
+   * The limit on the search for a similar name. When a client asks for an unknown product, the
+   * answer suggests a product with a similar name, unless the catalog has more products than this
+   * limit. The search takes about 50 ns for each product, and many clients can request unknown
    * names.
    */
   private static final int MAX_SEARCHED = 10_000;
@@ -73,7 +73,7 @@ class PublishedProducts {
   ProductReadRequest.Answer read(String name) {
     boolean cacheable;
     ShortProduct.Versioned product;
-    // No change may begin or end between the check, the read and the update of perhapsCached.
+    // Hold the lock, so that no change of the product begins or ends during these three steps.
     // Otherwise, the front end could cache an old state, and would receive no invalidation for it.
     synchronized (this) {
       cacheable = cacheable(name);

@@ -32,7 +32,7 @@ final class ObserveRoutes {
   /**
    * Adds the routes for metrics and health to {@code own}, and returns {@code own}.
    *
-   * @param own the routes of the observe listener that only nodes of this role have
+   * @param own the routes that the node has already registered for its observe listener
    */
   static NodeRoutes of(
       NodeRoutes own, PrometheusMeterRegistry metrics, Supplier<NodeStatus> status) {

@@ -52,10 +52,10 @@ public final class Entrance {
   private long maxWaiting;
 
   /**
-   * Whether a wait has timed out since the queue was last empty. Only while this is true is a new
-   * sale refused at once because the queue is longer than {@link #maxWaiting}. Until a wait has
-   * timed out, that estimate may be far too low, because a JVM that has just started soon gets
-   * several times faster. Refusing sales so early would only waste CPU time.
+   * Whether a wait has timed out since the queue was last empty. While this is true, a new sale is
+   * refused at once if the queue is longer than {@link #maxWaiting}. While it is false, every new
+   * sale may wait, because {@link #maxWaiting} may be far too low: a JVM that has just started soon
+   * gets several times faster. Refusing sales so early would only waste CPU time.
    */
   private boolean waitTimedOut;
 

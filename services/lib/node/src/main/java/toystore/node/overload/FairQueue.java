@@ -74,8 +74,9 @@ public final class FairQueue<T> {
   private @Nullable SizeClass<T> lastServed;
 
   /**
-   * The size class whose first item must be served next, or null. It is set when the next item did
-   * not fit into the caller's batch, so that no other item overtakes that item.
+   * The size class whose first item must be served next, or null. {@link #poll} sets this field
+   * when its caller has no room for the next item, so that smaller items cannot overtake that item
+   * in later calls.
    */
   private @Nullable SizeClass<T> reserved;
 

@@ -12,8 +12,9 @@ import toystore.node.overload.FairQueue;
  * The waiting items of a {@link Batcher}. The queue decides when the next batch is due (must be
  * sent). Not thread-safe: the batcher's lock guards the queue.
  *
- * <p>The next batch is due when a lane (a thread that sends batches) is free and one of these
- * conditions is true:
+ * <p>An item may wait for its batch to grow, but only for the <em>maximum delay</em>. This delay is
+ * usually 5 ms, and grows while batches take long to be answered. The next batch is due when a lane
+ * (a thread that sends batches) is free and one of these conditions is true:
  *
  * <ul>
  *   <li>The next batch is full.
@@ -27,10 +28,10 @@ import toystore.node.overload.FairQueue;
  * the queue can wait for these items, to make the next batch larger. With 16 client connections, a
  * wait of up to 5 ms raises the throughput by a fifth.
  *
- * <p>If batches are slow, the wait lasts up to 30 ms, and for purchases up to 90 ms. A limit of 30
- * ms was measured to be too short for purchases, in a deployed store with Ratis on two cores. The
- * purchases of 64 clients then formed two batches instead of one, and the throughput fell by a
- * sixth.
+ * <p>While batches are slow, this wait lasts up to 30 ms. For batches with a high fixed cost, such
+ * as batches of purchases, it lasts up to 90 ms ({@link #waitLongerIfSlow}). In a deployed store
+ * with Ratis on two cores, 30 ms was too short: the purchases of 64 clients formed two batches
+ * instead of one, and the throughput fell by a sixth.
  */
 final class BatchQueue<I, O> {
   /**
@@ -119,11 +120,15 @@ final class BatchQueue<I, O> {
   }
 
   /**
-   * Makes the next batch wait for the clients that are about to get their answers, because most of
-   * them will soon submit their next item. The expected number of items is {@code answered} plus
-   * the number of items that are already queued. The next batch waits until three quarters of that
-   * number are queued. It waits no longer than {@code waitNanos}, and no longer than the maximum
-   * delay. {@link #waitLongerIfSlow} can raise both the fraction and the time.
+   * Makes the next batch wait for further items. The clients of the last batch are about to get
+   * their answers, and most of them will then submit their next item.
+   *
+   * <p>The expected number of items is {@code answered} plus the number of items that are already
+   * queued. The next batch waits until three quarters of that number are queued. It waits no longer
+   * than {@code waitNanos}, and no longer than the maximum delay. {@link #waitLongerIfSlow} can
+   * raise both the fraction and the time.
+   *
+   * @param answered the number of items in the last batch
    */
   void expectMore(int answered, long nowNanos, long waitNanos) {
     int sixteenths = waitsLonger ? 15 : 12;
@@ -198,9 +203,9 @@ final class BatchQueue<I, O> {
       return;
     }
     if (servesOldest) {
-      // Fill half of the batch with the oldest items. Their deadlines may be close, but that does
-      // not cut the leader's time short: the whole batch is sent with the deadline of its newest
-      // item.
+      // Fill half of the batch with the oldest items, and the rest with the items that have the
+      // most time left. A batch is sent with the latest deadline among its items, so the old items
+      // do not shorten its timeout.
       fill(batch, limit.items() / 2, budget, unwanted);
     }
     queue.reorder(order);

@@ -17,15 +17,15 @@ import toystore.internal.message.MessageCodec;
 
 /**
  * Prevents a leader from executing a delayed attempt of a request after it has refused a retry of
- * the same request (docs/internals/design/purchase.md). This can happen if the first attempt waits
- * in one front end while the client retries through another front end. The client takes the refusal
- * as final, so the first attempt must not succeed afterwards.
+ * the same request (docs/internals/design/purchase.md). The first attempt can be delayed in one
+ * front end while the client retries through another front end. The client takes the refusal of the
+ * retry as final, so the first attempt must not succeed afterwards.
  *
  * <p>The leader therefore remembers each refusal, with the time at which it received the refused
- * request. Another attempt gets the same refusal if it arrived at its front end before that time.
- * That answer is correct, because it was true at some time while the attempt was in progress. An
- * attempt that arrived later is decided anew, because an idempotency key can be used again after a
- * refusal.
+ * attempt. Another attempt gets the same refusal if it had arrived at its front end before that
+ * time. This is linearizable, because that attempt was already in progress when the leader decided
+ * to refuse. An attempt that arrived later is decided anew, because a client may use its
+ * idempotency key again after a refusal.
  *
  * <p>A refusal is reused only in the term in which it was given, because another leader may have
  * executed the request since then.

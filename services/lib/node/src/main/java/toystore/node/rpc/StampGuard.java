@@ -130,9 +130,10 @@ public final class StampGuard implements ForwardingLog {
 
   private NodeReply time() {
     // Read the term before checking the leadership. In the opposite order, this member could lose
-    // its leadership in between, and report a newer term in which it is only a candidate. If it
-    // later won that term, a message stamped with the term could take effect, although another
-    // leader had meanwhile refused a retry of that message.
+    // its leadership between the two steps, and report a newer term in which it is only a
+    // candidate. A caller could stamp a message with that term, abandon the message, and get a
+    // refusal for its retry from another leader. If this member then won the election for that
+    // term, it could still execute the abandoned message.
     long term = log.status().term();
     if (log.leads()) {
       return new NodeReply(200, new CallStamp.LeaderTime(term, nowMs()).encode(), null);

@@ -93,8 +93,9 @@ record RequestHead(long bodyLength, byte @Nullable [] replacement, @Nullable Str
   }
 
   /**
-   * Decodes a path and removes a trailing slash. The result equals the path of the matching route,
-   * because the routing also accepts percent-encoded letters and a trailing slash.
+   * Decodes a path and removes a trailing slash, as the routing does. The result can therefore be
+   * compared with the path of a route, even if the client has percent-encoded some letters or
+   * appended a slash.
    */
   private static String asRouted(String path) {
     String decoded = UriEncoding.decodeUri(path);

@@ -29,9 +29,8 @@ import toystore.node.overload.SlowClientTimeout;
  */
 final class RequestSource implements Supplier<byte @Nullable []> {
   /**
-   * How often the thread skips its yield. It normally yields after each request without a body. In
-   * a run of such requests, it skips one yield out of this number. {@link
-   * #yieldAfterRequestWithoutBody} explains why.
+   * The thread of a connection yields after each request without a body, but skips every eighth
+   * yield in a series of such requests. {@link #yieldAfterRequestWithoutBody} explains both rules.
    */
   private static final int YIELD_CYCLE = 8;
 
