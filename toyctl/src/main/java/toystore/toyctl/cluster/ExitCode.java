@@ -20,8 +20,8 @@ public final class ExitCode {
   public static final int VERIFICATION_FAILED = 7;
 
   /**
-   * People can buy, but a node is not ready or has a different history. Only {@code toyctl status}
-   * ends with this code.
+   * People can buy, but a node is not ready, or a replica has another history than the rest of its
+   * group (for example, it has missed a restore). Only {@code toyctl status} ends with this code.
    */
   public static final int DEGRADED = 10;
 

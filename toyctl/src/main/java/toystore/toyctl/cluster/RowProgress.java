@@ -23,8 +23,9 @@ public final class RowProgress {
   }
 
   /**
-   * Returns a progress text with the total size of the H2 files below this directory. It is for
-   * commands that let replicas write rows in other processes, so that toyctl cannot count the rows.
+   * Returns a progress text with the total size of the H2 files below this directory. Commands such
+   * as a restore show this size instead of a count of rows. Their rows are written by the processes
+   * of the replicas, so toyctl cannot count them.
    */
   public static String written(Path directory) {
     return (bytes(directory.toFile(), 3) >> 20) + " MiB of data so far";

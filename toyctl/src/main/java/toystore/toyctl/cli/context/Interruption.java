@@ -62,11 +62,11 @@ public final class Interruption implements AutoCloseable {
   }
 
   /**
-   * Sets the exit code with which the process ends after a signal.
+   * Sets the exit code with which the process ends after a signal. A command that fails after TERM
+   * needs this to report the failure, because the default code for TERM is 143, which the store's
+   * systemd units treat as a successful stop.
    *
-   * @param code the exit code, or null for the default, which is 128 plus the number of the signal.
-   *     After TERM, the default is 143, and the store's systemd units treat that code as a
-   *     successful stop
+   * @param code the exit code, or null for the default, which is 128 plus the number of the signal
    */
   public void endWith(@Nullable Integer code) {
     exitCode = code;

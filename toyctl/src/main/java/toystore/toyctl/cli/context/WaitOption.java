@@ -41,10 +41,10 @@ public final class WaitOption {
 
   public Duration limit() {
     Duration limit = option.getValue();
-    // Extend the default limit on an overloaded machine, but never a limit that the user gave.
-    // Patience computes the extra time that timeouts need under the current load: about one second
-    // for every three to four runnable threads per core beyond the normal number. Each whole second
-    // of extra time adds twice the default to the limit.
+    // A limit that the user gave is used as it is. The default limit grows on an overloaded
+    // machine. Patience measures the overload as extra time for timeouts: about one second for
+    // every three to four surplus runnable threads per core. For each whole second, the limit grows
+    // by twice the default, so one second triples it.
     return option.originalStringValues().isEmpty()
         ? limit.multipliedBy(1 + 2 * Patience.ofThisMachine().stretch(Duration.ZERO).toSeconds())
         : limit;

@@ -88,8 +88,9 @@ public final class DoctorCommand extends ToyctlCommand {
   }
 
   /**
-   * Asks the catalog for products and pools whose sale setup is risky. Returns empty if no catalog
-   * replica answers, because only a running catalog can perform this check.
+   * Asks the catalog for products and pools whose sale setup is risky, for example because it can
+   * oversell. Returns empty if no catalog replica answers, because only a running catalog can
+   * perform this check.
    */
   private Optional<Finding> setups(StoreConfig config) throws IOException, InterruptedException {
     var answer =

@@ -41,8 +41,9 @@ public interface AddOn {
    * converts it to the CSV text that the catalog reads. Returns empty if this add-on does not read
    * product files.
    *
-   * @param isNewStore whether the store is being created. An existing store ignores the file, and
-   *     may already have products with the same names
+   * @param isNewStore whether the store is being created. If false, the store will ignore the file,
+   *     so the add-on skips the checks that suit only a new store. They could fail wrongly, for
+   *     example because the store already has products with the names in the file
    */
   default Optional<String> firstProducts(
       CommandContext context, Path file, ColumnsOption columns, boolean isNewStore) {

@@ -54,9 +54,10 @@ public final class OrderCommand {
   }
 
   /**
-   * Prints a warning for each restore that has rewound the store's order numbers to {@code after}
-   * or below. A user who continues an earlier listing with {@code --after} may then have read
-   * orders that the restore has dropped, and whose numbers the store uses again.
+   * Warns a user who continues an earlier listing with {@code --after} that orders in that listing
+   * may be lost. A restore drops the newest orders, and the store then uses their numbers again.
+   * This method prints one warning for each restore that has set the next order number back to
+   * {@code after} or below.
    */
   public static void warnOfRestores(CommandContext context, StoreCalls store, @Nullable Long after)
       throws InterruptedException {

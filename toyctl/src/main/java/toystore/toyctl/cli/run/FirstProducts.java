@@ -25,12 +25,12 @@ final class FirstProducts {
   }
 
   /**
-   * Checks the user's product file. Returns the file that the catalog must read, or null for the
-   * distribution's default file.
+   * Checks the user's product file. Returns the file that the catalog service must read, or null
+   * for the distribution's default file.
    *
-   * <p>The catalog gets a copy in standard CSV form. The user's own file may use other column
-   * names, may be too large for the catalog's memory, or may be a pipe, which can be read only
-   * once.
+   * <p>The service gets a checked copy in standard CSV form, because it cannot always read the
+   * user's own file. That file may use other column names, or may be a pipe, which can be read only
+   * once. The check also refuses a file that is too large for the service's memory.
    */
   @Nullable Path prepare(CommandContext context, Cluster cluster) throws IOException {
     Path file = catalog.file(context.dataDirectory());

@@ -91,9 +91,9 @@ public final class AotCacheTraining {
   private final Distribution distribution;
 
   /**
-   * Whether this training creates the default caches, which every store uses. These are the cache
-   * of toyctl, and the caches for nodes that use the built-in engine and each run in a separate
-   * process.
+   * Whether this training creates the default caches. These are the cache of toyctl, and one cache
+   * for each role of node. The default node caches are for the built-in engine, with one process
+   * for each node.
    */
   private final boolean builtin;
 
@@ -261,8 +261,8 @@ public final class AotCacheTraining {
       if (builtin) {
         runCommands();
       }
-      // Each process writes its AOT cache when it ends, which takes longer than the load phase. So
-      // stop all processes together, and let them write in parallel.
+      // Each process writes its AOT cache when it ends, and the writing takes longer than the run
+      // under load. So stop all processes together, and let them write in parallel.
       var _ = training.stop(names(), false, deadline);
     } finally {
       // After a failure or an interruption, kill the nodes, because their caches are not needed.
@@ -272,12 +272,13 @@ public final class AotCacheTraining {
 
   private void runUnder(TrainingLoad load, Cluster training)
       throws IOException, InterruptedException {
-    // "plain" starts the nodes that write no cache. In the training of another engine, these nodes
-    // can use the caches of the built-in engine, which are always created first.
+    // The nodes that write a cache are started through "training", and all other nodes through
+    // "plain". When another engine than the built-in one is trained, the plain nodes start from the
+    // caches of the built-in engine, which are always created first.
     Cluster plain = cluster(builtin ? caches.none() : distribution.aotCaches());
-    // The replicas of a group share one AOT cache, so only one of them may write it. The writing
+    // The replicas of a group use the same AOT cache, so only one of them may write it. This
     // replica starts last. It first catches up as a follower and then becomes the leader, so its
-    // cache covers the code of both roles.
+    // cache covers the code of both a follower and a leader.
     Node trainedReplica = config.nodes(Role.ORDER).getFirst();
     List<Node> catalogs = config.nodes(Role.CATALOG);
     List<Node> late =

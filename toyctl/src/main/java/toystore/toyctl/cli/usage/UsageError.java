@@ -29,9 +29,9 @@ final class UsageError {
       Pattern.compile("expected one of \\[(.*)] \\(case-insensitive\\) but was (.*)");
 
   /**
-   * The usual names for a subcommand that shows one item. If the user types one of these names but
-   * the subcommand has another of them, the error suggests the right name, such as {@code order
-   * get} for {@code order show}.
+   * The usual names for a subcommand that shows one item. A user may type one of these names where
+   * toyctl uses another. The error then suggests toyctl's name, for example {@code order get} if
+   * the user has typed {@code order show}.
    */
   private static final Set<String> SHOW_SYNONYMS =
       Set.of("get", "show", "view", "info", "describe");

@@ -100,8 +100,9 @@ public final class ClusterFile {
   }
 
   /**
-   * Throws an exception if the settings contain other replicas than the store had at its first
-   * start. A group with other members could lose orders that the recorded members acknowledged.
+   * Throws an exception if the settings list other replicas than those recorded in the data
+   * directory. A group that started with other members could lose orders that the recorded members
+   * have acknowledged.
    *
    * @param hasSettingsFile whether the user gave a settings file
    */
@@ -114,10 +115,10 @@ public final class ClusterFile {
       return;
     }
     checkEngine(data, found.engine(), config.replication().engine());
-    // If the file has no list of nodes, an early version of toyctl wrote it. In such a file,
-    // catalogReplicas is the number of catalog nodes, not the value of the setting
-    // catalog.replicas. These two numbers can differ, because the settings can list more catalog
-    // nodes than catalog.replicas requires.
+    // Compare the number of catalog replicas. The recorded field catalogReplicas normally holds the
+    // setting catalog.replicas. In a file from an early version of toyctl, which has no list of
+    // nodes, the field holds the number of catalog nodes instead. That number can be higher,
+    // because the settings can list more catalog nodes than catalog.replicas requires.
     boolean early = found.nodes().isEmpty();
     int present = early ? found.catalogReplicas() : count(found.nodes(), Role.CATALOG);
     int given = early ? count(config.nodes(), Role.CATALOG) : config.catalog().replicas();

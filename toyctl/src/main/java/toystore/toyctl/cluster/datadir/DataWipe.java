@@ -73,9 +73,9 @@ public final class DataWipe {
     RunFiles runs = new RunFiles(data);
     Path logs = NodeLog.directory(data);
     Path members = MembershipMarkers.directory(data);
-    // Include the replicas that have a marker file in members/, because config might lack some of
-    // the store's nodes. This can happen if an early version of toyctl started the store with a
-    // settings file.
+    // Also wipe each replica that has a marker file in members/, even if config does not list it.
+    // If an early version of toyctl started the store with a settings file, config can lack nodes
+    // that this file listed.
     Set<String> nodes = new LinkedHashSet<>(MembershipMarkers.names(data));
     config.nodes().forEach(node -> nodes.add(node.name()));
     config.topology().changes().removed().forEach(node -> nodes.add(node.name()));
@@ -111,8 +111,9 @@ public final class DataWipe {
     // Delete cluster.json after the data. If the deletion is interrupted, this file still shows to
     // which store the remaining files belong.
     Files.deleteIfExists(RecordedSettings.file(data));
-    // Delete these files after cluster.json. As long as cluster.json exists, a running continuous
-    // backup would write its status file again.
+    // Delete the files of the backup commands after cluster.json. One of them is the status file of
+    // the continuous backup, which a running continuous backup writes again as long as cluster.json
+    // exists.
     deleteEntries(data, MADE_BY_BACKUPS);
     // Delete the lock file last: as soon as it is gone, another process can take the lock.
     Files.deleteIfExists(runs.lockPath());

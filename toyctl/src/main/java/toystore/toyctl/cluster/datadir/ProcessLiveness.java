@@ -13,11 +13,12 @@ public final class ProcessLiveness {
   private ProcessLiveness() {}
 
   /**
-   * Whether the process could still be using ports and files. Java counts every zombie (an ended
-   * process whose exit status was not read) as alive. This method counts a zombie as alive only
-   * while some of its threads are still ending, because these threads can still use ports and
-   * files. A killed node can stay a zombie forever in a container whose first process never reads
-   * exit statuses.
+   * Returns whether the process could still be using ports and files.
+   *
+   * <p>Java counts every zombie (an ended process whose exit status was not read) as alive. But a
+   * killed node can stay a zombie forever, in a container whose first process never reads exit
+   * statuses. So this method counts a zombie as alive only while some of its threads are still
+   * ending, because these threads can still use ports and files.
    */
   public static boolean isAlive(ProcessHandle process) {
     return process.isAlive()

@@ -32,8 +32,8 @@ public final class RestoreDirectory {
   private RestoreDirectory() {}
 
   /**
-   * Returns the destination that stands for a restore of the whole data directory. This path is
-   * never created. It only determines the name and location of the temporary directory.
+   * Returns the path to use as the destination when the whole data directory is restored. This path
+   * is never created. It only determines the name and location of the temporary directory.
    */
   public static Path wholeStore(Path data) {
     return data.resolve("all");

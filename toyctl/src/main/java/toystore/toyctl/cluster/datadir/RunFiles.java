@@ -69,8 +69,9 @@ public final class RunFiles {
   }
 
   /**
-   * Returns the modification time of a node's run file, in milliseconds since 1970. This is the
-   * time at which the node was started, and it can be compared with the times of other files.
+   * Returns when the node was started, as the modification time of its run file, in milliseconds
+   * since 1970. Because it is a file time, a caller can compare it with the times of other files,
+   * such as those of the latest build.
    */
   public long writtenAt(String node) throws IOException {
     return Files.getLastModifiedTime(path(node)).toMillis();
@@ -329,8 +330,8 @@ public final class RunFiles {
       try {
         awaitLock(channel, deadline);
         // Check that the locked file is still the one at the lock path, and try again if it is not.
-        // If another process has deleted the file meanwhile, a third process could create and lock
-        // a new one.
+        // A lock on a file that has been deleted meanwhile excludes nobody, because another process
+        // can create and lock a new file at the same path.
         if (Objects.equals(present, lockFileKey())) {
           return channel;
         }

@@ -37,9 +37,10 @@ public final class ServedDirectory {
   }
 
   /**
-   * Returns whether the process was started with this directory as its {@code --data} argument. For
-   * a process in a container, the same path can refer to a different directory. So the path is also
-   * resolved from the process's own root directory, and must lead to the same file.
+   * Returns whether the process was started with this directory as its {@code --data} argument.
+   * Equal paths are not enough, because in a container the same path can refer to a different
+   * directory. So this method also resolves the path below {@code /proc/PID/root}, as that process
+   * sees it, and requires it to lead to the same directory.
    */
   static boolean wasStartedWith(Path data, long pid) {
     Path root = proc(pid).resolve("root");
