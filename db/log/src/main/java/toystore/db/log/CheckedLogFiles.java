@@ -23,8 +23,9 @@ public sealed interface CheckedLogFiles {
   record Damaged(String reason) implements CheckedLogFiles {}
 
   /**
-   * The log files are complete, as far as checksums and entry indexes can show. If only older
-   * entries were damaged, the log begins after the damage.
+   * The log files are usable: checksums and entry indexes show no loss of the vote or of the newest
+   * entries. Older entries may have been damaged. In that case the log begins with the first entry
+   * after the damage.
    *
    * <p>A log can have no entries although it had some before, for example because all of them were
    * deleted as old. If its files still record the index of the next entry, {@code firstIndex} is

@@ -15,8 +15,9 @@ import java.util.zip.CRC32C;
  * membership become empty entries in the copy, and the new engine takes the members from the
  * settings.
  *
- * <p>Members on different engines cannot communicate. So a group in which only some members are
- * converted may have no leader, but it can never split into two diverging histories.
+ * <p>Members on different engines cannot communicate, so a group in which only some members are
+ * converted may have no leader. But its logs cannot diverge, because a commit needs a majority of
+ * all members, and at most one engine can have that majority.
  */
 public final class LogConversion {
   private LogConversion() {}

@@ -24,8 +24,8 @@ public final class LogRetention {
   public static final int MIN_ENTRY_BYTES = 1 << 10;
 
   /**
-   * Determines how often the size of the log is measured. The size is measured again whenever the
-   * member has applied {@link LogSettings#maxBytes} divided by this number of bytes.
+   * How many times the size of the log is measured while the member applies {@link
+   * LogSettings#maxBytes} bytes of entries.
    */
   private static final int MEASUREMENTS = 32;
 
@@ -90,7 +90,8 @@ public final class LogRetention {
       }
       long entries = extent.last() - extent.first() + 1;
       // A file without entries counts as 0 bytes, because its size is only preallocated space.
-      // Otherwise a new file could cause the deletion of the newest entries.
+      // Otherwise a new, empty file could reach the limit by itself, and the file with the newest
+      // entries would be deleted.
       later += entries <= 0 ? 0 : Math.max(extent.bytes(), entries * MIN_ENTRY_BYTES);
     }
     return -1;
@@ -121,8 +122,9 @@ public final class LogRetention {
             : CompletableFuture.completedFuture(durableIndex);
     durable
         // Delete no entry after appliedIndex, even if the state machine reports a higher durable
-        // index. The state machine may have just fetched later changes from another member, and the
-        // engine may not know yet that it can skip the entries with these changes.
+        // index. This happens when the state machine has just fetched later changes from another
+        // member. Until the engine learns of that fetch, it still expects to read and apply the
+        // entries after appliedIndex.
         .thenAccept(index -> delete(Math.min(index, appliedIndex), excess))
         .whenComplete((_, e) -> {
           if (e != null) {

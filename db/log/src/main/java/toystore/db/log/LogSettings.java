@@ -13,8 +13,8 @@ import toystore.db.log.tls.ProcessCertificate;
  *     from a majority for this time
  * @param firstElectionTimeout how long a member that has just started waits for a leader before it
  *     starts an election
- * @param caughtUpFor how long the member with the highest id must have kept up with the log before
- *     the current leader transfers leadership to that member
+ * @param caughtUpFor how long the preferred leader (the member with the highest id) must have kept
+ *     up with the log before the current leader transfers leadership to it
  * @param stepDownAfter a time with two uses: a leader steps down if its process was paused for
  *     longer than this time, and a leader that has stepped down waits this long before it may start
  *     an election

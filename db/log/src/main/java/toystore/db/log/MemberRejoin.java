@@ -18,8 +18,8 @@ import java.util.List;
  * </ul>
  *
  * <p>A member can rejoin only if its group has a leader, and if every other member responds and has
- * the group's member list. Otherwise, {@link #findRejoinPoint} fails with the reason and changes no
- * file.
+ * the <i>member list</i>, that is, the names of the group's members. Otherwise, {@link
+ * #findRejoinPoint} fails with the reason and changes no file.
  *
  * <p>The rejoining member X takes no part in the group during these steps:
  *
@@ -35,10 +35,11 @@ import java.util.List;
  * </ol>
  *
  * <p><b>X does not vote twice in a term.</b> Suppose that X voted for another member C in term u
- * before the loss. C stored u before it requested this vote. L proposed f after the loss, and C has
- * applied f, so the term of C in step 2 is at least u. Hence u ≤ T. Because of step 4, X votes for
- * no other member in any term up to T. Before the loss, X may also have voted for itself in a term
- * above T. Only the old process of X could have counted that vote, and that process has ended.
+ * before the loss. C stored u before it requested this vote, and a stored term never decreases. The
+ * term that C reports in step 2 dates from after the loss, because C has applied f by then. So that
+ * term is at least u, and u ≤ T. Because of step 4, X votes for no other member in any term up to
+ * T. Before the loss, X may also have voted for itself in a term above T. Only the old process of X
+ * could have counted that vote, and that process has ended.
  *
  * <p><b>X loses no committed entry.</b> X sent all its old acknowledgements before f was proposed,
  * so they can only help to commit entries at or before f. L led in term t with a log that contained
@@ -49,11 +50,12 @@ import java.util.List;
  * These entries are committed, because f is committed. Since f ≤ p, the state of X contains all
  * these entries when X votes again.
  *
- * <p><b>The group can still elect a leader.</b> X starts no election until it has learned the
- * member list, but step 2 ensures that all other members have that list. One gap remains (see
- * docs/internals/correctness.md): any member lacks the list for some milliseconds after it has
- * fetched a state. If two of three members lack the list when the third loses its disk, no member
- * can become leader.
+ * <p><b>The group can still elect a leader.</b> A member starts no election while it lacks the
+ * member list, and X starts without that list. But step 2 ensures that all other members have the
+ * list, so they can start elections. One risk remains (see docs/internals/correctness.md): any
+ * member lacks the list for some milliseconds after it has fetched the state of another member's
+ * state machine. If two of three members lack the list when the third loses its disk, no member can
+ * become leader.
  */
 public final class MemberRejoin {
   private static final System.Logger LOG = System.getLogger(MemberRejoin.class.getName());
@@ -210,8 +212,8 @@ public final class MemberRejoin {
 
   /**
    * Fetches a state that contains all entries up to the rejoin point, and creates the log directory
-   * afterwards. This order is required, because a member with a log directory can be started, and
-   * then takes part in elections.
+   * afterwards. The state must come first: once the log directory exists, the member can be started
+   * and can vote, so by then it must have all committed entries that it may have acknowledged.
    */
   public static Rejoined rejoin(
       LogEngine engine, LogGroup group, Path directory, ReplicatedState state, RejoinPoint point)

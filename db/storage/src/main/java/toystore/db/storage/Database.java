@@ -137,8 +137,8 @@ public final class Database implements AutoCloseable {
   }
 
   /**
-   * Sets the transaction that starts to maintain {@link RowChecksums} for the tables of the file.
-   * Runs this transaction now, and again at each call of {@link #watchNewTables}.
+   * Registers and runs the transaction with which {@link RowChecksums} finds the tables of the file
+   * and starts to maintain their checksums. {@link #watchNewTables} runs this transaction again.
    */
   void watchTablesWith(DatabaseWork<Boolean> work) {
     watchTables = work;

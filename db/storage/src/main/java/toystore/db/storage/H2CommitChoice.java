@@ -77,9 +77,10 @@ final class H2CommitChoice {
       throw new DamagedFileException(
           "the file has " + layout.size() + " bytes but contains no tables");
     }
-    // If the newest commit is incomplete, report damage instead of falling back to an older commit
-    // that may be intact. After such a fallback, H2 would overwrite all later data, although
-    // perhaps only one bit of them is damaged.
+    // Report damage if the chosen commit lacks a chunk that it needs, or if the search could not
+    // use the newer commit to which the header points. Do not fall back to an older commit that may
+    // be intact. H2 would then treat the space of all later commits as free and overwrite it,
+    // although perhaps only one bit of their data is damaged.
     if (!liveChunks().allMatch(layout::isAtListedPosition)
         || (named != null && best.version < Math.min(named.version, maxVersion))) {
       throw new DamagedFileException("a part of the newest commit is missing or damaged");

@@ -93,10 +93,10 @@ record H2File(Path path, String h2Path, int cacheKb) {
     Path file = path.resolveSibling(path.getFileName() + SUFFIX);
     boolean isNew = !StoredFiles.exists(file) || Files.size(file) == 0;
     H2FileRecovery.beforeOpening(file);
-    // H2 already commits while it opens the file. These commits must not overwrite the data of the
-    // last sync, which the recovery from a power loss would need. Normally the WriterConnection
-    // protects these data, but it does not exist yet. So make the H2Channel sync the file before it
-    // overwrites anything.
+    // H2 already commits while it opens the file. These commits must not overwrite the state that
+    // the file had at its last sync, because the recovery from a power loss may have to return to
+    // that state. Normally the WriterConnection protects that state, but it does not exist yet. So
+    // make the H2Channel sync the file before it overwrites anything.
     Connection connection =
         ScopedValue.where(H2Channel.SYNC_BEFORE_OVERWRITING, true).call(this::connect);
     try {
@@ -108,9 +108,9 @@ record H2File(Path path, String h2Path, int cacheKb) {
       migrations.apply(connection);
       connection.commit();
       if (isNew) {
-        // Make the new file durable before the node can vote. If a power loss removed the file
-        // after a vote, the node could not distinguish that from the loss of a file that contained
-        // data.
+        // Make the new, empty file durable before the node can vote in a Raft election. Otherwise a
+        // power loss could leave the node with a stored vote but no H2 file, which looks as if the
+        // node had lost its data.
         writer.sync();
         DurableFiles.syncDirectory(Objects.requireNonNull(file.toAbsolutePath().getParent()));
       }

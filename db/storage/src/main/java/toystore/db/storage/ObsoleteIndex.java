@@ -15,8 +15,9 @@ import org.h2.table.Table;
  * commit frees, so dropping a large index at once could exhaust the heap. This class therefore
  * first removes most of the index's entries, in several commits.
  *
- * <p>If this work is interrupted, the file contains an incomplete index. So the file's schema
- * version must already be so high that no release that uses the index can open the file.
+ * <p>If this work is interrupted, the file contains an incomplete index, which no query may use. So
+ * the file's schema version must be raised first. Older releases of the store, which still use the
+ * index, then refuse to open the file.
  */
 public final class ObsoleteIndex {
   private static final long MAX_DROPPED_KEYS = 2_000_000;

@@ -52,8 +52,8 @@ final class OverwrittenBytes {
       }
       copy.force(true);
     } catch (IOException e) {
-      // Delete the incomplete copy. Otherwise, on a full disk, each failed attempt would use up the
-      // space that was freed to let the recovery succeed.
+      // Delete the incomplete copy. If the disk is full, the copies of failed attempts would
+      // otherwise use up any space that an operator frees for the recovery.
       Files.deleteIfExists(path);
       throw e;
     }

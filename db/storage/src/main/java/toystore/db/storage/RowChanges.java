@@ -74,8 +74,9 @@ final class RowChanges extends ConstraintCheck {
   }
 
   /**
-   * XORs the hash of a row into the checksum of the row's block. The same call therefore both adds
-   * a row and removes it again. A checksum that becomes 0 is removed from the map.
+   * XORs the hash of a row into the checksum of the row's block. XOR is its own inverse, so a first
+   * call adds the row to the checksum, and a second call with the same row removes it. A checksum
+   * that becomes 0 is removed from the map.
    */
   static void flip(Map<Long, Long> checksums, long key, Value[] row) {
     // The stored checksums depend on this computation. Change it only together with a new schema

@@ -25,12 +25,13 @@ import org.jspecify.annotations.Nullable;
  * docs/internals/design/storage.md#checksums-of-rows.
  *
  * <p>The rows of each table are divided into <i>blocks</i> of 512 consecutive row keys (H2's {@code
- * _ROWID_}). The table {@code row_checksums} has one checksum for each block. A transaction updates
- * the checksums together with the rows.
+ * _ROWID_}). The table {@code row_checksums} has one checksum for each block, which is the XOR of
+ * the hashes of its rows. A transaction updates the checksums together with the rows.
  *
  * <p>A write never recomputes a checksum from the stored rows. It only XORs the hashes of the old
- * row and of the new row into the checksum. So damage remains detectable even after the node has
- * overwritten or deleted the damaged row.
+ * row and of the new row into the checksum. If the old row was damaged, its hash does not cancel
+ * the hash that the checksum contains for it. So the damage remains detectable even after the node
+ * has overwritten or deleted that row.
  */
 public final class RowChecksums {
   private static final System.Logger LOG = System.getLogger(RowChecksums.class.getName());
@@ -190,7 +191,8 @@ public final class RowChecksums {
     OptionalLong equalUpTo = database.readSnapshot(comparison);
     if (equalUpTo.isEmpty()) {
       // Repeat the comparison before reporting damage, because a false alarm would halt a healthy
-      // node. The repetition runs on the writer thread, where no commit can run at the same time.
+      // node. The repetition runs on the writer thread, so no commit can change the rows or their
+      // checksums meanwhile.
       equalUpTo = database.write(comparison).join();
     }
     String name = table.toLowerCase(Locale.ROOT);

@@ -41,9 +41,9 @@ public final class DurableFiles {
    * content.
    *
    * <p>If the process relies on a file being durable, call this method at each start, even if the
-   * file already has the right content. A sync before the start may have failed. The kernel then
-   * still returns the new content from its cache, but neither writes it to the disk nor reports the
-   * failure again.
+   * file already has the right content. The previous process may have written that content and then
+   * failed to sync it. After a failed sync, the kernel still returns the content from its cache,
+   * but neither writes it to the disk nor reports the failure again.
    */
   public static void replace(Path file, byte[] content) throws IOException {
     replace(file, content, file.resolveSibling(file.getFileName() + ".new"));

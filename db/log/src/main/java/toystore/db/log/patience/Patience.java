@@ -15,11 +15,11 @@ import java.util.function.LongSupplier;
  * <p>Use this class only for failure detection. Leases, the deadlines of clients and safety rules
  * must not depend on it.
  *
- * <p>On both engines, a member adds its extra time to the timeouts for elections, stepping down,
- * leadership transfers, handshakes and calls between members. Readiness checks, reachability checks
- * and the status requests of toyctl use separate instances of this class. Followers grant no extra
- * time to a leader whose process has ended. The timeout of 1 s after which Ratis resends an entry
- * is never extended.
+ * <p>With both Raft engines (the built-in one and Apache Ratis), a member adds its extra time to
+ * the timeouts for elections, stepping down, leadership transfers, handshakes and calls between
+ * members. There are two exceptions: followers do not wait the extra time if the leader's process
+ * has ended, and Ratis always resends an entry after 1 s. Readiness checks, reachability checks and
+ * the status requests of toyctl use separate instances of this class.
  */
 public final class Patience {
   private static final long MILLI = 1_000_000;

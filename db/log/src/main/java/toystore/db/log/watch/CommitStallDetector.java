@@ -78,8 +78,8 @@ public final class CommitStallDetector {
     boolean noProgress = canCommit && submitted.sum() > done && done == completedAtLastCheck;
     completedAtLastCheck = done;
     checksWithoutProgress = noProgress ? checksWithoutProgress + 1 : 0;
-    // The first comparison is only a shortcut, so that a healthy node does not read the machine's
-    // load at each check.
+    // The second comparison implies the first. The first only avoids calling extraChecks, which
+    // reads the machine's load, at each check of a healthy node.
     return checksWithoutProgress >= maxChecks
         && checksWithoutProgress >= maxChecks + extraChecks.getAsLong();
   }

@@ -75,8 +75,8 @@ public final class HungDiskDetector implements Closeable {
   private void run() throws InterruptedException {
     int failedChecks = 0;
     long syncedBefore = writes.syncedIndex();
-    // The first comparison is only a shortcut, so that a healthy node does not read the machine's
-    // load at each check.
+    // The first comparison does not change the result. It only avoids calling patience, which reads
+    // the machine's load, at each check of a healthy node.
     while (failedChecks < MAX_CHECKS
         || failedChecks < MAX_CHECKS + patience.extraBeforeHalt().dividedBy(checkTime)) {
       boolean ended = checks.call(() -> writes.endWithin(checkTime), true);
