@@ -33,9 +33,9 @@ public final class HashComparison implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(HashComparison.class.getName());
 
   /**
-   * The delay before the first comparison. It is short because a replica forgets in a restart that
-   * its data differ from the majority's. The replica should detect the difference again before the
-   * current leader tries to transfer the leadership to it.
+   * The delay before the first comparison. A replica whose data differ from the majority's declines
+   * to lead, but it forgets the difference when it restarts. The delay is short so that the replica
+   * detects the difference again before the current leader tries to transfer the leadership to it.
    */
   private static final Duration FIRST_DELAY = Duration.ofSeconds(1);
 

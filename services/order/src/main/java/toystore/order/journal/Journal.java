@@ -144,10 +144,10 @@ public final class Journal {
    * #write}.
    */
   public JournalRows add(JournalRecord record) {
-    // Update the feature level before the record becomes visible. Each page of stock changes that
-    // the catalog fetches also contains the current level, and the catalog fetches each record only
-    // once. If the page with this record still contained the old level, the catalog would miss the
-    // new level.
+    // Update the feature level before the record becomes visible. The catalog learns the level from
+    // the pages that View.moves returns, and it fetches each record only once. If the page with the
+    // record that raises the level still reported the old level, the catalog would miss the new
+    // level.
     level =
         record.entry() instanceof JournalEntry.LevelRaised(int raised)
             ? FeatureLevel.requireKnown(raised)
@@ -317,9 +317,10 @@ public final class Journal {
     }
 
     /**
-     * Estimates {@link JournalRecord#bytes} for a record without decoding the record. Returns 0 if
-     * the record does not exist. For example, callers estimate the cost of a request about a
-     * checkout from the size of the record that created the checkout.
+     * Estimates the size of a record, as {@link JournalRecord#bytes} would return it, without
+     * decoding the record. Returns 0 if the record does not exist. Callers use the size to judge
+     * how expensive a request is. For a request about a checkout, they pass the record that created
+     * the checkout.
      */
     public int bytesOf(long number) {
       JournalRecord found = records.get(number);
@@ -328,8 +329,8 @@ public final class Journal {
       }
       int bytes = largeRecords.of(number);
       if (bytes == 0) {
-        // A record consists mostly of basket lines, and ByteBudget estimates a line at about twice
-        // its encoded length.
+        // Double the stored length to approximate JournalRecord.bytes. That method counts a basket
+        // line at about twice its encoded length, and a record consists mostly of basket lines.
         bytes = 2 * read(c -> JournalTables.length(c, number));
         largeRecords.measured(number, bytes);
       }
@@ -337,10 +338,10 @@ public final class Journal {
     }
 
     /**
-     * Estimates the total size of the records with these numbers, like {@link #bytesOf}. The
-     * estimate stops early once the sum exceeds {@link Bulkhead#CHEAP_BYTES}, the limit above which
-     * a request counts as costly. It then assumes a full page, and returns at least {@link
-     * ByteBudget#BYTES}.
+     * Estimates the total size of a page that consists of the records with these numbers, like
+     * {@link #bytesOf}. Once the sum exceeds {@link Bulkhead#CHEAP_BYTES}, the request for the page
+     * counts as expensive, so this method skips the remaining records. It then returns at least the
+     * size of a full page, {@link ByteBudget#BYTES}.
      */
     public int bytesOfPage(Stream<Long> numbers) {
       int bytes = 0;

@@ -102,10 +102,11 @@ public interface JournalBook {
    * Returns the same restores and accepted losses as {@link #restores()}, each with a time before
    * its lost changes; see {@link Loss}.
    *
-   * <p>Both methods leave out a loss that was accepted before the store reached {@link
-   * FeatureLevel#SAFE_RESCUES}. The operator had to deal with such a loss by hand. A shop may
-   * repeat the lost refunds of each listed loss, so listing such a loss would make the shop pay
-   * those refunds twice.
+   * <p>Both methods leave out a loss that was accepted before the store reached the feature level
+   * {@link FeatureLevel#SAFE_RESCUES}. Before that level, the store did not list accepted losses,
+   * so the operator had to redo the lost refunds by hand. A shop may redo the lost refunds of each
+   * loss that it finds in this list. If an old loss appeared here, its refunds could therefore be
+   * paid twice.
    */
   default List<Loss> losses() {
     long listedFrom =
@@ -117,8 +118,8 @@ public interface JournalBook {
       long wallMs = record.stamp().wallMs();
       if (record.entry() instanceof WentBack loss) {
         firstOrder = Math.min(firstOrder, Math.min(loss.firstOrder(), record.orders()));
-        // keptMs must be a time before the lost changes. Take it from the journal's first record,
-        // because the store may have written any other record after the rollback.
+        // keptMs must be a time before the lost changes. Only the journal's first record is certain
+        // to be that old. Any later record may have been written after the rollback.
         keptMs = requireNonNull(record(0)).stamp().wallMs();
         if (!loss.accepted()) {
           continue;
@@ -199,13 +200,13 @@ public interface JournalBook {
   }
 
   /**
-   * Returns whether a call-off forbids a sale from a pool, although the catalog found the pool open
-   * when the leader asked it to hold the units. That is the case if the pool's newest call-off is
-   * still running, or began after the leader asked.
+   * Returns whether a call-off forbids a sale from a pool. The order leader has asked the catalog
+   * to hold the units of this sale, and the catalog has found the pool open. The sale is still
+   * forbidden if the pool's newest call-off is running, or if it began after the leader asked.
    *
-   * <p>A call-off that began before the leader asked, and that has ended, does not forbid the sale.
-   * The catalog had already closed the pool for that call-off, so the seller must have reopened the
-   * pool since.
+   * <p>A finished call-off that began before the leader asked does not forbid the sale. That
+   * call-off had closed the pool in the catalog. Since the catalog later found the pool open, the
+   * seller must have reopened it.
    *
    * @param askedAtMs a log time that had been reached before the leader asked the catalog
    */

@@ -16,9 +16,10 @@ import toystore.replica.RecordTable;
 
 /**
  * A one-time migration for an H2 file that was written by a release without row checksums. It
- * deletes the tables that are derived from the journal, and computes them again from the journal's
- * records. Otherwise a row that was already damaged would get a valid checksum, and the damage
- * would never be detected. An interrupted replay continues at the next start.
+ * deletes the rows of the tables that are derived from the journal, and computes them again from
+ * the journal's records. Simply adding checksums to the existing rows would be unsafe: a row that
+ * was already damaged would get a valid checksum, and the damage would never be detected. An
+ * interrupted replay continues at the next start.
  */
 public final class JournalReplay {
   private static final System.Logger LOG = System.getLogger(JournalReplay.class.getName());

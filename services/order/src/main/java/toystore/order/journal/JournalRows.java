@@ -43,9 +43,9 @@ public record JournalRows(JournalRecord record, Map<UUID, Long> values, List<UUI
 
   /**
    * The name of the list of the records that raised the feature level to 8 ({@link
-   * FeatureLevel#SAFE_RESCUES}) or higher. From that level on, the list of restores that clients
-   * read also includes the accepted losses. A loss that was accepted before the first of these
-   * records is left out of the list of restores.
+   * FeatureLevel#SAFE_RESCUES}) or higher. The first of these records marks the point from which
+   * the store reports accepted losses to clients, together with the restores. {@link
+   * JournalBook#losses} leaves out a loss that was accepted before that record.
    */
   static final UUID LISTS_LOSSES = CheckoutIds.of("lists-losses");
 

@@ -21,9 +21,9 @@ public final class JournalWriter {
     boolean hasOrder(UUID orderId);
 
     /**
-     * Returns whether new orders may no longer use this order id. An id that is derived from an
-     * idempotency key alone becomes outdated when the store begins to separate the keys by client.
-     * New ids then also depend on the client's name.
+     * Returns whether new orders may no longer use this order id. At first, a store derives order
+     * ids from the idempotency key alone. Later it may switch to deriving them from the key and the
+     * client's name. After that switch, all ids of the first kind are outdated.
      */
     boolean isOutdated(UUID orderId);
 

@@ -127,10 +127,11 @@ public final class FullOrders {
 
   /**
    * Returns the pool whose call-off caused a refund, or null if no call-off caused it. A call-off
-   * marks its refunds with a label for the pool, in their field {@code once}.
+   * puts a marker that identifies the pool into the field {@code once} of each of its refunds.
    *
-   * <p>The result is also null if the pool's first call-off began after the refund. Otherwise a
-   * later call-off could change the event that the feed has already shown for the refund.
+   * <p>A refund that is older than the pool's first call-off yields null, even if it has the same
+   * marker. The feed has already shown that refund without a call-off, and an event in the feed
+   * must not change afterwards.
    *
    * @param number the number of the refund's journal record
    */

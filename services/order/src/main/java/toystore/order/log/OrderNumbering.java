@@ -31,9 +31,10 @@ public final class OrderNumbering {
     long prunedBeforeMs();
 
     /**
-     * Returns whether new orders may no longer use this order id. An id that is derived from an
-     * idempotency key alone becomes outdated when the store begins to separate the keys by client.
-     * New ids then also depend on the client's name; see {@code ClientKeys}.
+     * Returns whether new orders may no longer use this order id. At first, a store derives order
+     * ids from the idempotency key alone. Later it may switch to deriving them from the key and the
+     * client's name; see {@code ClientKeys}. After that switch, all ids of the first kind are
+     * outdated.
      */
     default boolean isOutdated(UUID orderId) {
       return false;

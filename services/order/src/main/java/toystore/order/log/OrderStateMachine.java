@@ -156,9 +156,9 @@ final class OrderStateMachine implements OrderNumbering.LogView {
           case OrderLogCommand.Fence fence -> prefix.orders();
           case OrderLogCommand.Archive archive -> archive(archive, changes);
         };
-    // Write the log time to H2 even if no other row has changed. The rows of later entries can
-    // contain this time. A replica that lost the time in a restart would therefore write different
-    // rows than the other replicas.
+    // Write the log time to H2 even if no other row has changed. If a later command has an earlier
+    // timestamp, its rows get the current log time instead. A replica that had lost this time in a
+    // restart would then write different rows than the other replicas.
     if (!changes.isEmpty() || logTimeMs != before) {
       changes.add(time());
     }

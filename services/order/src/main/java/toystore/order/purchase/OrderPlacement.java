@@ -116,8 +116,8 @@ final class OrderPlacement {
    * Reports the outcome of the hold to the catalog (step 6), and returns the answer to the
    * purchase.
    *
-   * @return the answer, or null if the purchase needs a new hold. Usually this leader was then so
-   *     slow that the hold had been released before the entry was applied
+   * @return the answer, or null if the purchase needs a new hold. The usual cause is that this
+   *     leader was slow, and the hold was released before the purchase's Raft log entry was applied
    */
   private PurchaseRequest.@Nullable Answer answerAndReport(
       PurchaseWithHold held, OrderLogCommand.Outcome outcome) {

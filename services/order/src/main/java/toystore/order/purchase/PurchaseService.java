@@ -176,10 +176,11 @@ public final class PurchaseService
       open.forEach(pending -> pending.answer().complete(undecided));
       return List.of();
     }
-    // Read the log time before requesting the holds. If one of these holds later gets a tombstone,
-    // which forbids its use, the tombstone cannot be older than this time. Old tombstones are
-    // deleted eventually. If the deletion has passed this time when the replicas apply the
-    // purchase, its tombstone may be gone, so they reject the purchase.
+    // Read the log time before requesting the holds, and include it in each proposed purchase. A
+    // hold that must not be used gets a tombstone, but old tombstones are deleted eventually. A
+    // tombstone for one of these holds cannot be older than askedAtMs. So if the replicas have
+    // already deleted tombstones as recent as askedAtMs, they cannot tell whether the hold had a
+    // tombstone, and they reject the purchase.
     long askedAtMs = proposer.reachedTimeMs();
     List<Hold> holds = open.stream().map(pending -> newHold(pending.purchase())).toList();
     long begun = System.nanoTime();
@@ -212,10 +213,10 @@ public final class PurchaseService
     placement.place(held, askedAtMs, again, deadline);
     buyAsBaskets(asBaskets, refused, deadline);
     refuse(refused, deadline);
-    // Do not retry a purchase with an outdated order id. An id that is derived from the idempotency
-    // key alone becomes outdated when the store begins to separate the keys by client. The purchase
-    // stays undecided, so the front end repeats it. ClientKeys then gives it an id that also
-    // depends on the client's name.
+    // Do not retry a purchase whose order id is outdated. That happens when the store switches from
+    // ids that depend only on the idempotency key to ids that also depend on the client's name. The
+    // purchase stays undecided, so the front end repeats it, and ClientKeys then gives it an id of
+    // the new kind.
     again.removeIf(pending -> proposer.isOutdated(pending.purchase().orderId()));
     return Collections.unmodifiableList(again);
   }
@@ -246,11 +247,13 @@ public final class PurchaseService
   /**
    * Refuses the purchases for which the catalog granted no hold.
    *
-   * <p>A refusal is final, so no earlier Raft log entry with the same order id may become an order
-   * afterwards. This method therefore waits for all earlier entries, and then looks for the order
-   * once more. Such an entry could come from a request whose client stopped waiting. It cannot come
-   * from a purchase that this leader is still deciding, because a request with the same order id
-   * waits for that purchase instead of starting its own.
+   * <p>A refusal is final, so no earlier attempt of the same purchase may become an order
+   * afterwards. But an earlier attempt, whose client has stopped waiting, may have been proposed to
+   * the Raft log and not yet applied. This method therefore waits until all proposed entries are
+   * decided, and then looks for the order once more.
+   *
+   * <p>This leader cannot be running a second attempt at the same time, because a request with the
+   * same order id waits for the pending purchase instead of starting its own.
    */
   private void refuse(Map<PendingPurchase, PurchaseRequest.Answer> refused, Deadline deadline) {
     if (refused.isEmpty()) {

@@ -108,9 +108,10 @@ public final class ClientKeys {
   }
 
   /**
-   * Assigns the order ids, and lets the service decide the batch. If the takeover happens during
-   * the decision, each refusal is replaced by {@code undecided}. The service has then looked only
-   * for the shared id, and may have missed an order with the client's own id.
+   * Assigns the order ids, and lets the service decide the batch. If the takeover happens while the
+   * service decides, each refusal is replaced by {@code undecided}. Such a refusal could be wrong:
+   * the service has looked only for the shared id, but a retry of the purchase may meanwhile have
+   * placed an order under the client's own id.
    */
   private <R, A> List<A> decide(
       TokenTable before,

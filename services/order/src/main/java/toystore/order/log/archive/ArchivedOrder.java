@@ -20,11 +20,12 @@ import toystore.internal.stored.order.PlacedOrder;
  *
  * <p>The command {@code Archive} replaces the oldest orders by these rows. Each replica first
  * recomputes the running hash of the orders, and changes nothing if it differs from the archive's
- * hash. The leader proposes the command only for orders that the catalog has accounted for, because
- * the catalog cannot read them afterwards.
+ * hash. The leader proposes the command only after the catalog has subtracted these orders from its
+ * stock, because the catalog cannot read them once they are dropped.
  *
- * <p>Each digest consists of 64 bits of a SHA-256 hash. That is enough, because a digest is
- * compared only with the holds and purchases that have the same order id.
+ * <p>The row stores two digests, each of which consists of 64 bits of a SHA-256 hash. That is
+ * enough, because a digest is compared only with the holds and purchases that have the same order
+ * id.
  *
  * @param holdDigest the digest of the id of the hold
  * @param purchaseDigest the digest of the product's canonical name, the quantity, and any fields

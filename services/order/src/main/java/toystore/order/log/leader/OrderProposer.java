@@ -98,8 +98,9 @@ public final class OrderProposer {
 
   /**
    * Returns whether new orders may no longer use this order id, so that proposing a purchase with
-   * it is useless. An id that is derived from an idempotency key alone becomes outdated when the
-   * store begins to separate the keys by client. New ids then also depend on the client's name.
+   * it is useless. At first, a store derives order ids from the idempotency key alone. Later it may
+   * switch to deriving them from the key and the client's name. After that switch, all ids of the
+   * first kind are outdated.
    */
   public boolean isOutdated(UUID orderId) {
     return log.isOutdated(orderId);

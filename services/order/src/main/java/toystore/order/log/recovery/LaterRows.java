@@ -68,9 +68,10 @@ final class LaterRows {
       }
 
       long index = record.stamp().logIndex();
-      // A record with a new index shows that the previous entry is complete, so copy the buffered
-      // records. The records of a restore are copied one by one instead. They share an index, but
-      // they do not come from a Raft log entry, and together they may not fit into memory.
+      // A record with a new Raft log index shows that the previous entry is complete, so copy that
+      // entry's buffered records. The records that a restore wrote also share one index, but are
+      // copied one by one. They do not come from a Raft log entry, and together they may not fit
+      // into memory.
       if (entryRecords.isEmpty() || index != lastIndex() || index == restoreIndex) {
         keepEntry();
         copyPurchases(record.orders());

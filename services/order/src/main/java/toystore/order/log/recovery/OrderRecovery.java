@@ -176,8 +176,9 @@ public final class OrderRecovery implements ReplicaRebuild.FromBackup<OrderLog> 
   }
 
   /**
-   * Updates {@code marks}, which has the latest call-off state of each pool. A record that takes
-   * units from a pool after its call-off has finished shows that the pool was reopened.
+   * Updates {@code marks}, which maps each pool to the latest state of its call-off. If a record
+   * takes units from a pool whose call-off has finished, the pool must have been reopened, so its
+   * state is set to null.
    */
   private static void noteMarks(JournalRecord record, Map<String, RecoveryFiles.Mark> marks) {
     StockMove move = record.move();

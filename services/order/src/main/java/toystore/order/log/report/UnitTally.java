@@ -29,9 +29,11 @@ public final class UnitTally {
 
   /**
    * The limit for the sums of one line. Once a sum exceeds it, further units go into a new line, so
-   * that no sum can overflow. Sums can be huge, because some callers count cents as units. The
-   * limit is far enough below the maximum of a long for one more addition, even of the largest
-   * basket's total or of a line of previously stored sums.
+   * that no sum can overflow. Sums can be huge, because some callers count cents as units.
+   *
+   * <p>The limit is checked before each addition, so it must leave room in a long for the largest
+   * value that a caller can add. That is the total of the largest basket, or a sum that an earlier
+   * tally has stored.
    */
   private static final long MAX_UNITS = 1L << 61;
 

@@ -142,8 +142,9 @@ public final class OrderLookup {
    */
   public List<LoggedOrder> after(long number, int limit) {
     if (number >= orders.getAsLong() - 1) {
-      // No newer order exists, so skip the query. This speeds up the start of a catalog replica,
-      // which waits for a list of the newer orders. H2's first query after a start would be slow.
+      // No newer order exists, so skip the query. A catalog replica asks for the newer orders when
+      // it starts, and waits for the answer. H2's first query after a start is slow, and would
+      // delay that replica.
       return List.of();
     }
     List<LoggedOrder> newest = unwritten.after(number);
