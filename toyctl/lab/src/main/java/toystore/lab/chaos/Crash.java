@@ -6,23 +6,26 @@ import toystore.toyctl.cluster.TextTable;
 /**
  * The measurements of one crash, in which a node is killed and then restarted. All times are in
  * milliseconds. {@code killedMs} is measured from the start of the experiment, and the other times
- * from the kill. A <em>gap</em> is a period during which no client received an acknowledgement.
+ * from the kill.
  *
- * @param lastBefore the time of the last acknowledgement before the longest gap. It can be later
- *     than the kill, because a purchase in progress can still be acknowledged
+ * <p>A <em>gap</em> is a period during which no client received an acknowledgement. A crash records
+ * two gaps. The <em>kill gap</em> is the longest gap between the kill and the restart, and the
+ * <em>return gap</em> is the longest gap after the restart.
+ *
+ * @param lastBefore the time of the last acknowledgement before the kill gap. It can be later than
+ *     the kill, because a purchase in progress can still be acknowledged
  * @param elected the time at which another replica reported itself as leader, or null if the killed
  *     node was not the leader
  * @param successor the new leader, or null if the killed node was not the leader
- * @param firstAfter the time of the first acknowledgement after the longest gap
+ * @param firstAfter the time of the first acknowledgement after the kill gap
  * @param restarted the time at which the process of the killed node was started again
  * @param caughtUp the time at which the killed node was ready again and had caught up with the
  *     other nodes
- * @param gap the length of the longest gap between the kill and the restart
+ * @param gap the length of the kill gap
  * @param slowest the latency of the slowest purchase that was in progress at any time from the kill
  *     until the restarted node had caught up and the load was steady again
- * @param returnGap the length of the longest gap after the restart
- * @param lastBeforeReturnGap the time of the last acknowledgement before the longest gap after the
- *     restart
+ * @param returnGap the length of the return gap
+ * @param lastBeforeReturnGap the time of the last acknowledgement before the return gap
  */
 record Crash(
     int number,
@@ -38,10 +41,7 @@ record Crash(
     double slowest,
     double returnGap,
     double lastBeforeReturnGap) {
-  /**
-   * Returns the length of the gap after the kill or of the gap after the restart, whichever is
-   * longer.
-   */
+  /** Returns the length of the kill gap or of the return gap, whichever is longer. */
   double longestGap() {
     return Math.max(gap, returnGap);
   }

@@ -104,9 +104,9 @@ public record PromiseReport(
       boolean soleClients,
       Duration timeout)
       throws InterruptedException {
-    // The audit expects the orders that are acknowledged at this time. Create it before the
-    // verifier appends its fence to the order log. The replicas are read only up to that fence, so
-    // every expected order must precede it.
+    // The audit will look in the order log for every order that has been acknowledged so far.
+    // Create it before the verifier appends its fence to the order log. The replicas are read only
+    // up to that fence, so an order after the fence would be reported as lost.
     AcknowledgedOrders.Audit audit = monitor.ledger().audit(soleClients);
     Verifier verifier = new Verifier(config, client, timeout);
     VerifyReport report = verifier.verify();

@@ -82,7 +82,9 @@ final class SaleCrowd {
     }
   }
 
-  /** Returns the number of buyers whose initial baskets the store has answered. */
+  /**
+   * Returns the number of buyers who have sent their first baskets and have received the answers.
+   */
   int arrived() {
     return arrived.get();
   }
@@ -157,9 +159,10 @@ final class SaleCrowd {
     }
     int turn = turnsBegun.getAndIncrement();
     try {
-      // The hall must sell out for the demo to end. So once the number of turns exceeds 60 % of the
-      // number of seats, every buyer who gets a turn pays. A basket has about two seats, so the
-      // earlier turns have together reserved about 1.3 times the seats of the hall.
+      // In the early turns, some buyers release or abandon their seats. In all later turns the
+      // buyer pays, because the demo ends only when the hall is sold out. The early turns end when
+      // their number exceeds 60 % of the number of seats. At about two seats per basket, they have
+      // by then reserved each seat about 1.3 times.
       boolean reliable = turn > seats * 6 / 10;
       Shopper.Fate fate =
           reliable || random.nextBoolean() ? Shopper.Fate.PAYS : Shopper.Fate.any(random);

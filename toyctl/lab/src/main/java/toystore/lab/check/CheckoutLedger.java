@@ -191,8 +191,8 @@ public final class CheckoutLedger {
   }
 
   /**
-   * Records a cancellation that the store has acknowledged. It must cancel units of the order that
-   * the checkout's first line has become.
+   * Records a cancellation that the store has acknowledged. The cancellation must refer to the
+   * order that was created from the checkout's first line.
    */
   synchronized void toldCancelled(Checkout checkout, Refund made) {
     cancellationsTold.add(units(made));
@@ -259,9 +259,10 @@ public final class CheckoutLedger {
         && entry.inFeed.state() == Checkout.State.WAITING) {
       entry.turnEndsMs = timeMs + entry.duration().toMillis();
     } else if (now.state() == Checkout.State.EXPIRED) {
-      // The event's time can be earlier than the real expiry, because the entry that expires the
-      // checkout may be delayed on its way to the order log. The expiry has certainly happened by
-      // the current time, so use that time as an upper bound.
+      // The expiry takes effect only when its entry reaches the order log, and that entry may be
+      // delayed after it got its timestamp. The event's time can therefore be earlier than the real
+      // expiry. The expiry has certainly happened by the current time, so use that time as an upper
+      // bound.
       long latestMs = Math.max(timeMs, System.currentTimeMillis());
       require(
           latestMs + TURN_TOLERANCE_MS >= entry.turnEndsMs,

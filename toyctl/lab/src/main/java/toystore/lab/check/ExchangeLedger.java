@@ -235,9 +235,9 @@ public final class ExchangeLedger {
    * Makes the final checks. Call this method after the buyers have returned all tickets and the
    * feed has been read to its end.
    *
-   * @param takings the net amount of money that the exchanges brought in, according to the store's
-   *     takings. It must equal the sum of the price differences of the exchanges. All exchanges use
-   *     the same label in {@code paid_by}, and this is the amount for that label
+   * @param takings the net amount that the store's takings show for the exchanges, which all use
+   *     the same label in {@code paid_by}. The amount must equal the sum of the price differences
+   *     of the exchanges
    */
   synchronized void finish(BigDecimal takings) {
     requireNoPendingCancellation();

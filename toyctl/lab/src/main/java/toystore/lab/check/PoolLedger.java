@@ -169,12 +169,12 @@ public final class PoolLedger {
   }
 
   /**
-   * Records that a checkout is still unpaid in the current period. Call this method before sending
-   * the checkout's first confirm.
+   * Records the current period as the earliest period in which a confirm of the checkout can be
+   * sent. Call this method before sending the checkout's first confirm.
    *
-   * <p>A checkout can expire, and a later confirm can then take its units again. That confirm
-   * cannot have been sent before the period recorded here, so it must not take the units before the
-   * opening of this period.
+   * <p>If the checkout expires, a late confirm can take its units again. Like any request, that
+   * confirm must not take units before the opening of its period. The ledger uses the period
+   * recorded here for this check.
    */
   synchronized void unpaid(Checkout checkout) {
     visit(checkout).periodOfPayment = period();
@@ -245,9 +245,10 @@ public final class PoolLedger {
       case Order order when venue.tickets().containsKey(order.name()) -> {
         orders.put(order.number(), new Basket.Line(order.name(), order.quantity()));
         if (order.checkout() == null) {
-          // The event does not show in which period the purchase was sent. So check here only that
-          // the purchase follows the first opening (period 0). When the answer arrives, bought()
-          // checks it against the opening of its real period.
+          // An order without a checkout comes from a purchase. Its event does not show in which
+          // period the purchase was sent. So check here only that the purchase came after the first
+          // opening (period 0). When the buyer gets the answer, bought() checks the purchase
+          // against the opening of its real period.
           take(
               "order " + order.number(),
               null,

@@ -17,10 +17,10 @@ final class PoolStock {
     long now;
 
     /**
-     * The total of all units that were ever taken, including those that were given back later. The
-     * store may decide a request some time before the decision appears in the feed, so {@code now}
-     * may differ from the number of taken units on which the store based that decision. This total
-     * is an upper bound for that number.
+     * The total of all units that were ever taken, including those that were given back later. It
+     * is an upper bound for the number of units that were taken at the time when the store decided
+     * a request. The field {@code now} is not such a bound, because a decision may appear in the
+     * feed only after further units were given back.
      */
     long ever;
 
@@ -85,10 +85,11 @@ final class PoolStock {
    * served another basket instead. Returns false if the checkout could have exceeded a limit of its
    * customer.
    *
-   * <p>Units that were given back do not count as free here. The store may have chosen the other
-   * basket before they were given back, even if the feed shows their return first. Two numbers of
-   * units were certainly free: the units that were never taken, and the units that the other basket
-   * got. This method uses the larger number.
+   * <p>The feed does not show exactly how many units were free at that time, so this method uses a
+   * lower bound. The bound is the number of units that were never taken, or the number that the
+   * other basket got, whichever is larger. Units that were given back are not counted as free. The
+   * store may have chosen the other basket before they were given back, even if the feed shows
+   * their return first.
    *
    * @param needs the units of each product and pool that the waiting checkout needs
    * @param chosen the units of each product and pool that the other basket got

@@ -142,8 +142,8 @@ public final class RandomDoors implements AutoCloseable {
   }
 
   /**
-   * Waits for the buyers, and makes all checks. The buyers stop as soon as they have together used
-   * at least {@code leastOrders} orders.
+   * Waits for the buyers, and makes all checks. The buyers first continue until they have together
+   * placed and tested at least {@code leastOrders} orders.
    */
   public TicketLedger.Totals finish(int leastOrders) throws InterruptedException {
     lastOrder = leastOrders;

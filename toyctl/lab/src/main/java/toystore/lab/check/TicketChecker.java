@@ -132,9 +132,9 @@ final class TicketChecker implements AutoCloseable {
   /**
    * Sends a request with a new key, and records it with its outcome in the ledger.
    *
-   * <p>The caller must wait for the answer to a replacement of a ticket's code before it sends the
-   * next replacement for that ticket. The codes are numbered in the order in which these answers
-   * arrive.
+   * <p>The caller must not send two replacements of the same ticket's code concurrently. This
+   * checker numbers a ticket's codes in the order in which the answers arrive, and concurrent
+   * answers could arrive in the wrong order.
    *
    * @param frontEndNumber the number of the preferred front end
    * @param timeLimit the time after which the request is abandoned with an unknown outcome, or null

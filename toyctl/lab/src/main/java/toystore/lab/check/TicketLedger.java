@@ -108,8 +108,8 @@ public final class TicketLedger {
   }
 
   /**
-   * Records a feed event from the sale of the tickets, which ends before the clients send their
-   * first request about tickets.
+   * Records a feed event that occurs while the tickets are still being sold. The sale must end
+   * before the clients send the first request that this ledger checks, such as a scan.
    *
    * <p>This method differs from {@link #saw} only for cancellations. A cancellation that is passed
    * to {@code saw} must match a request that this ledger has recorded. The ledger records no

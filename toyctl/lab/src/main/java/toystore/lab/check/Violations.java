@@ -20,9 +20,9 @@ public final class Violations {
   }
 
   /**
-   * Adds a violation that is a lost order. Each list of descriptions has a limited length, and
-   * losses have a list of their own. They are found only at the end of a check, when violations
-   * that the clients reported earlier may already have filled the list {@code others}.
+   * Adds a violation that is a lost order. Its description goes into a separate list, because each
+   * list has a limited length. Losses are found only at the end of a check, when earlier violations
+   * may already have filled the list {@code others}.
    */
   synchronized void addLoss(String description) {
     add(losses, description);

@@ -113,7 +113,7 @@ final class WorkloadClient {
         monitor.orders().observed(order);
         monitor.reads().increment();
       }
-      // Status 410: the order was archived before this check began.
+      // Status 410 means that the order was archived before this workload began.
       case StoreResult.Refused<?> refused
           when refused.status() == 404 || refused.status() == 410 -> {
         monitor.orders().notFound(number, mustExist);

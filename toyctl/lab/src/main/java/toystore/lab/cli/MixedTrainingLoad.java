@@ -38,8 +38,8 @@ final class MixedTrainingLoad implements TrainingLoad {
 
   /**
    * How long the load continues after the {@link Work} that the caller passed to {@link #run} has
-   * ended. The store must run its code many times, because the JVM cannot use the profile of a
-   * method if it has recorded only a few calls.
+   * ended. During this time the store's JVMs record the method profiles for their AOT caches. A
+   * profile is usable only if its method was called many times.
    */
   private static final Duration TIME_AFTER_WORK = Duration.ofSeconds(15);
 
