@@ -76,7 +76,8 @@ public final class StartObstacles {
 
   /**
    * Throws an exception if the directory contains no store and {@link #permitNewStore} was not
-   * called. Otherwise the systemd service would create a new store that nobody has asked for.
+   * called. Without this check, the systemd service would create a new store that nobody has asked
+   * for.
    */
   public void requireStore() throws IOException {
     Optional<String> missing = missingStore();
@@ -144,9 +145,10 @@ public final class StartObstacles {
   }
 
   /**
-   * Refuses to create a new catalog if the store has several hosts and all catalog replicas are on
-   * one of them. If the other hosts were later restored from a backup and the catalog's host were
-   * not, the store would sell from the catalog's old stock.
+   * Refuses to create a new catalog if the store has several hosts but all catalog replicas are on
+   * a single host. This layout makes a restore unsafe. If an operator restored the other hosts from
+   * a backup but missed the catalog's host, the store would sell from the catalog's old stock,
+   * which would not match the restored orders.
    */
   public void checkNewCatalog(StoreConfig config, List<Topology.Node> starting) throws IOException {
     List<String> catalogs = config.nodes(Role.CATALOG).stream().map(Topology.Node::name).toList();

@@ -24,8 +24,8 @@ public final class HostChecks {
   private static final int JAVA = 25;
 
   /**
-   * The first JDK version that fixes both bugs which can make a virtual thread hang forever.
-   * JDK-8369227 is fixed in 25.0.3, and JDK-8373120 in 25.0.4.
+   * The oldest JDK without two known bugs that can make a virtual thread hang forever. JDK-8369227
+   * is fixed in 25.0.3, and JDK-8373120 in 25.0.4.
    */
   private static final Runtime.Version FIRST_FIXED_JDK = Runtime.Version.parse("25.0.4");
 

@@ -112,10 +112,12 @@ public record Histories(StoreConfig config, Map<Node, MemberGroup> groups) {
   }
 
   /**
-   * Returns an extra warning if, besides the outsiders, the host has a replica that is the only
-   * member of its group. Otherwise returns an empty string. A replica that is alone in its group
-   * cannot be compared with a majority. But if all other replicas on its host have the wrong
-   * history, it must have the wrong history too.
+   * Returns an extra warning if the host has exactly one replica besides the outsiders, and that
+   * replica is the only member of its group, such as a single catalog. Otherwise returns an empty
+   * string.
+   *
+   * <p>That replica has no majority with which its history could be compared. But all other
+   * replicas on its host have the wrong history, so it must have the wrong history too.
    *
    * @param outsiders the replicas of this host whose history differs from that of their group's
    *     majority
@@ -142,9 +144,9 @@ public record Histories(StoreConfig config, Map<Node, MemberGroup> groups) {
   }
 
   /**
-   * Returns the report of one replica that belongs to the majority of its group, or empty if there
-   * is no majority. A majority exists if more than half of the replicas of this role have agreed on
-   * the same group id, and so have the same history.
+   * Returns the answer of one replica that belongs to the majority of its group, or empty if there
+   * is no majority. Replicas that begin a history together agree on a group id. A majority exists
+   * if more than half of the replicas of this role have agreed on the same id.
    */
   private Optional<MemberGroup> majority(Role role) {
     List<MemberGroup> begun = answers(role).filter(one -> one.founding().agreed()).toList();

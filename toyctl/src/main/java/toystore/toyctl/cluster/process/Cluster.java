@@ -284,7 +284,8 @@ public final class Cluster {
   /**
    * Starts the supervisor unless it is already running.
    *
-   * @param always whether to start a supervisor even if the store had no supervisor before
+   * @param always whether to start a supervisor in any case. If false, this method only replaces a
+   *     supervisor that has crashed or was killed
    * @return the pid of the supervisor, or empty if no supervisor runs
    */
   public Optional<Long> supervise(boolean always, @Nullable Path catalog, Deadline deadline)
@@ -295,10 +296,10 @@ public final class Cluster {
   /**
    * Makes this process the supervisor, and starts the nodes without waiting until they are ready.
    *
-   * <p>If an earlier supervisor was killed, for example by a power loss, the run files of the nodes
-   * still exist. The new supervisor will restart those nodes by itself, unless a user has stopped
-   * them. However, it skips a node whose run file the power loss has left empty. So in this case,
-   * this method starts only the nodes with an empty run file.
+   * <p>If an earlier supervisor was killed, for example by a power loss, this method starts only
+   * those nodes whose run file the power loss has left empty. The new supervisor would skip these
+   * nodes. It restarts the other nodes by itself, unless a user has stopped them, because their run
+   * files still exist.
    *
    * @param timeout the time limit of each step
    */

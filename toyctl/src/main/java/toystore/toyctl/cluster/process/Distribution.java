@@ -36,7 +36,7 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
    */
   public static final String HOME = "toyctl.home";
 
-  /** The name of the main class of toyctl, which this module must not import. */
+  /** The name of the main class of toyctl. This package must not import that class. */
   static final String TOYCTL_MAIN = "toystore.toyctl.cli.ToyctlMain";
 
   /** The name of the main class of a process with several nodes. */

@@ -27,8 +27,8 @@ final class ProcessCommands {
 
   /**
    * The AOT (ahead-of-time) caches that were made for the configured engine. Replicas start from
-   * these caches. A front end with TLS does so too, because the caches for the engine Ratis are
-   * trained with TLS and so contain its classes.
+   * these caches. A front end that uses TLS starts from them too, because the training run for the
+   * engine Ratis uses TLS, so the caches for Ratis contain the TLS classes.
    */
   private final AotCaches replicaCaches;
 

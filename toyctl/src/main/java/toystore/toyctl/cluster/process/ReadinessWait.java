@@ -81,9 +81,10 @@ final class ReadinessWait {
       stopper.undo(started, e);
       throw e;
     }
-    // The monitor has a warning for each node that belongs to another history than its group. Each
-    // warning lists all such replicas that were known on the node's host at the time. Report the
-    // longest warning, because a shorter one may lack a replica that was still starting.
+    // Fail if the WaitMonitor has found a replica that belongs to another history than its group.
+    // The monitor keeps one warning for each of these replicas. Each warning lists all replicas
+    // with this problem on the same host, as far as they were known at the time. Report only the
+    // longest warning, because a shorter one may omit a replica that was still starting.
     Optional<String> otherHistory =
         nodes.stream()
             .flatMap(node -> Stream.ofNullable(monitor.otherHistory(node)))

@@ -76,8 +76,8 @@ public final class Supervisor {
   /**
    * Creates the supervisor of a data directory.
    *
-   * @param cluster reads the settings of the store; the supervisor reads them before each restart,
-   *     because a user might have added nodes since the last restart
+   * @param cluster creates a {@link Cluster} from the current settings of the store. The supervisor
+   *     calls it before each restart, because a user might have added nodes since the last restart
    * @param catalog the file with the products of a new catalog, or null for the distribution's
    *     default file
    * @param logs the size limits at which the supervisor rotates the log files of Prometheus and

@@ -30,7 +30,8 @@ final class SupervisorProcess {
   /**
    * Starts the supervisor unless it is already running.
    *
-   * @param always whether to start a supervisor even if the store had no supervisor before
+   * @param always whether to start a supervisor in any case. If false, this method only replaces a
+   *     supervisor that has crashed or was killed
    * @return the pid of the supervisor, or empty if no supervisor runs
    */
   Optional<Long> start(boolean always, @Nullable Path catalog, Deadline deadline)

@@ -41,8 +41,8 @@ public record BackupStatus(
    *
    * @param uptimeS the uptime of the longest-running node, in seconds. If no host has recorded a
    *     backup, this uptime is used instead of a backup's age to decide whether a backup is
-   *     overdue. That can also happen in a store with backups, for example if the host that made
-   *     them is lost
+   *     overdue. Even a store with backups can have no recorded backup, for example if the host
+   *     that made them is lost
    */
   static @Nullable BackupStatus of(List<BackupState> hosts, long uptimeS, long nowMs) {
     BackupState best =

@@ -95,8 +95,9 @@ public final class StatusReader {
   /**
    * Does the same as {@link #read}, and also checks the settings and certificates of the nodes.
    *
-   * @param further additional warnings for the report. They may advise a restart, so they are left
-   *     out if running nodes have lost their files
+   * @param further additional warnings for the report. They are left out if running nodes have lost
+   *     their files, because a warning may advise a restart, which would lose the data that only
+   *     these nodes still have
    */
   public Inspection inspect(List<String> further, List<MonitoringService> monitoring)
       throws InterruptedException {

@@ -124,8 +124,9 @@ public record StatusReport(
    *     starting or waiting
    * @param clockAheadS how many seconds the wall clock of the node is ahead of the median clock of
    *     all nodes; negative if the wall clock is behind
-   * @param busy whether the node is a front end that is ready and has many sales at once
-   * @param waitingSales the number of sales that wait to begin, or null if the node is not busy
+   * @param busy whether the node is a front end that is ready, but is handling many sales at once
+   * @param waitingSales the number of sales that the busy front end has queued and not yet begun to
+   *     handle, or null if the node is not busy
    */
   public record NodeView(
       String node,
@@ -145,8 +146,9 @@ public record StatusReport(
       @Nullable Integer waitingSales) {
     /**
      * The report lists each clock that differs from the median clock by more than this number of
-     * seconds. A slow status request cannot cause such a difference, because the measuring error is
-     * at most half of the request's time limit.
+     * seconds. A node reports its clock in its answer to a status request, so a slow request makes
+     * the measurement inexact. That error is at most half of the request's time limit, which is
+     * less than this threshold.
      */
     private static final double MAX_CLOCK_DIFFERENCE_S = 2;
 

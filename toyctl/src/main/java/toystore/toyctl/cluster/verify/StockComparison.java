@@ -144,13 +144,15 @@ final class StockComparison {
 
   /**
    * Compares the stock of one product with its orders. Some orders, such as those of checkouts, are
-   * made by a journal record. For their units, each stock report must match the journal exactly.
+   * made by a journal record. For the units of these orders, each stock report must match the
+   * journal exactly.
    *
-   * <p>Direct purchases have no journal record, so only a lower and an upper bound can be checked
-   * for them. The orders before the fence must contain at least the purchased units that the first
-   * stock report counts as sold. They must contain at most the purchased units that the last stock
-   * report counts as sold, plus its held units. Held units count because the catalog may not have
-   * learned of an order yet.
+   * <p>Direct purchases have no journal record, so their units can only be checked against two
+   * bounds. The value to check is the number of directly purchased units in the orders before the
+   * fence. The lower bound is the purchased units according to the first stock report. The upper
+   * bound is the purchased units according to the last stock report, plus the units that are still
+   * held. Held units count because the catalog keeps holding the units of a purchase until it
+   * learns that the order was placed.
    */
   private VerifyReport.Product compare(
       @Nullable Stock before, Stock after, @Nullable Long ordered) {

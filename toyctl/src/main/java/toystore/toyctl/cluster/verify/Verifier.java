@@ -101,9 +101,10 @@ public final class Verifier {
     var atFence = journals.upTo(fence.records(), comparable.keySet());
     if (after != null && after.records() > fence.records()) {
       // The catalog has applied journal records that come after the fence, so the comparison needs
-      // these records too. It reads the journal from the replica "first", which may not have them
-      // yet, because the catalog may have got them from a new order leader. So append a second
-      // fence, and wait until "first" has applied it.
+      // these records too. The journal is read from the replica in the variable "first", normally
+      // the leader that appended the fence. That replica may still lack these records if another
+      // replica has become the leader since then. So append a second fence, and wait until "first"
+      // has applied it.
       Deadline later = Deadline.in(timeout);
       logRead &=
           OrderFence.append(config, client, timeout, later)
