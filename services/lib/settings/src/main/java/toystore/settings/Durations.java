@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
 public final class Durations {
   /**
    * The syntax of a duration: a number of at most nine digits, and a unit. Only a number of seconds
-   * may have a fraction, with at most six digits before the point and three after it. {@link #text}
-   * formats such a duration in milliseconds, and the result must again fit into nine digits.
+   * may have a fraction, with at most six digits before the point and three after it. The reason
+   * for these limits is that {@link #text} writes such a duration in milliseconds, and that text
+   * must match this syntax too.
    */
   private static final Pattern FORM =
       Pattern.compile("(\\d{1,9}|\\d{1,6}\\.\\d{1,3}(?=s))(ms|s|m|h|d)");

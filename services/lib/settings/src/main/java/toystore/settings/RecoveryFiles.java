@@ -49,12 +49,12 @@ public record RecoveryFiles(Path data) {
      */
     REBUILD,
     /**
-     * Makes a temporary copy of the replica the only member of a new group. toyctl uses this to
-     * back up a stopped store.
+     * Turns a temporary copy of the replica into the only member of a new group. toyctl uses this
+     * to back up a stopped store.
      */
     COPY,
     /**
-     * Makes the replica itself, instead of a copy, the only member of a new group. The journal
+     * Turns the replica itself, instead of a copy, into the only member of a new group. The journal
      * records this recovery as a restore, so that clients learn that recent changes may be lost.
      */
     STORE

@@ -14,15 +14,16 @@ import org.jspecify.annotations.Nullable;
  * @param done whether the call-off is finished. While it is false, the client must repeat the
  *     request, and the sums are incomplete
  * @param amount the total amount of the refunds
- * @param owed the part of {@code amount} that is recorded as owed by the seller's staff. Staff
+ * @param owed the part of {@code amount} that the seller's staff must pay back to the buyers. Staff
  *     record a {@link Payout} when they pay a buyer, but that does not lower this sum
  * @param byHand the part of {@code amount} that the buyers had paid to staff, and that the online
  *     shop therefore does not pay back. It includes {@code owed}
  * @param released the number of reservations that were released, or that would be released in a dry
  *     run
  * @param waiting the number of checkouts that were waiting in the pool's queue
- * @param held the number of units that may yet become orders. The call-off cannot finish until the
- *     store has decided whether they do
+ * @param held the number of the pool's units that are set aside for requests that are not decided
+ *     yet. These requests may still place orders, so the call-off cannot finish until they are
+ *     decided
  * @param free the part of {@code amount} that the buyers never paid, because they got tickets for
  *     free. Nobody pays this part back. Null if it is 0
  */

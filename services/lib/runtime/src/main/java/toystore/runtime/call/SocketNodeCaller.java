@@ -121,9 +121,9 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
   private void closeOverdue() {
     long now = System.nanoTime();
     for (PersistentConnection connection : busy) {
-      // Close the connection only a little after the deadline of its exchange, which markNanos
-      // holds. A blocked read times out by itself at the deadline, and its connection can then
-      // still be reused.
+      // markNanos is the deadline of the connection's exchange. Wait a little beyond it before
+      // closing, because a blocked read times out by itself at the deadline, and its connection can
+      // then still be reused.
       if (now - connection.markNanos > TimeUnit.MILLISECONDS.toNanos(GUARD_INTERVAL_MS)) {
         connection.close();
       }

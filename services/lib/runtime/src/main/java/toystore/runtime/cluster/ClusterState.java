@@ -47,8 +47,8 @@ public record ClusterState(
     @JsonProperty("degraded")
     DEGRADED,
     /**
-     * The order replicas or the catalog have no leader that is ready. This value is also used for a
-     * catalog that has only one replica.
+     * The order replicas or the catalog replicas have no leader that is ready. This includes the
+     * case in which the catalog has only one replica, and that replica is down or not ready.
      */
     @JsonProperty("no-quorum")
     NO_QUORUM,
