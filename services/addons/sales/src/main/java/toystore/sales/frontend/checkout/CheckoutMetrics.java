@@ -65,7 +65,8 @@ public final class CheckoutMetrics {
 
   /**
    * Wraps a handler so that its requests are counted by outcome, and timed. Refusals (status 409)
-   * are timed too, because a confirm that comes too late ends as a refusal.
+   * are timed too, because a confirm that is too slow misses its checkout's deadline and is
+   * refused.
    */
   public Handler measured(String step, Handler handler) {
     return timed(step, neverWaiting(handler), null, false);

@@ -35,8 +35,9 @@ public final class CheckoutSender implements AutoCloseable {
   private static final Duration MAX_PAUSE = Duration.ofMillis(100);
 
   /**
-   * The factor by which a request's size estimate grows each time that the leader returns the
-   * request undecided, because it did not fit into the leader's size limit for a batch.
+   * The factor by which the size estimate of a request grows after an estimate that was too low.
+   * The leader reports this case by returning the request undecided, because it exceeds the
+   * leader's size limit for a batch.
    */
   private static final int GROWTH = 8;
 

@@ -54,8 +54,8 @@ record CallOffPlan(
           "the fair share is only for an evening, and this pool has no starts_at; choose for each product, or set it for this pool and for every other evening of its passes");
     }
     // If the pool was reopened after its last call-off, the request may begin a new call-off. The
-    // journal does not record a reopening. It shows only in the catalog, which then clears the
-    // pool's field calledOff.
+    // journal does not record a reopening, so check the pool's field calledOff, which the catalog
+    // clears when the pool is reopened.
     PoolCalledOff next =
         before != null && (before.runs() || rows.setup(pool).calledOff() != null || number != null)
             ? before.with(before.state(), before.choices().and(request.choices()))

@@ -168,11 +168,13 @@ record CallOffReport(
     if (choice == null || earlier.isEmpty()) {
       return false;
     }
-    // If the seller's current choice is a fixed amount per ticket, warn only if no earlier refund
-    // has that amount. Some earlier refunds can differ although the seller chose the same amount
-    // for them. Release 1.2.0 did not record the seller's choice, so the survey infers it from each
-    // refund. A ticket that was worth less than the chosen amount got a smaller refund, which looks
-    // like a different choice.
+    // Compare how the seller chooses to refund this product now with how earlier call-offs refunded
+    // it. If the seller chooses a fixed amount per ticket, one earlier refund of that amount is
+    // enough to count as the same choice.
+    //
+    // The other earlier refunds may only seem to differ. Release 1.2.0 did not record the seller's
+    // choice, so the survey infers it from the amount of each refund. But a ticket that was worth
+    // less than the chosen amount got a smaller refund.
     return choice.eachCents() != null
         ? !earlier.contains(choice)
         : earlier.stream().anyMatch(made -> !made.equals(choice) && !made.equals(Choice.CANCEL));

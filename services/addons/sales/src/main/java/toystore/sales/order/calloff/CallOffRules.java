@@ -104,9 +104,10 @@ record CallOffRules(JournalBook journal, PoolCalledOff callOff) {
     if (order.bought().paid() != null) {
       return new RefundDetails(null, false, cents, true, once, null, true, null);
     }
-    // The log entry does not say how much of the order's total the shop took, and how much staff
-    // took. So the order's payment label, such as "cash", decides who pays the whole refund. This
-    // rule must not change, because stored log entries must keep giving the same result.
+    // For this order, the log entry does not say how much of the total the shop took, and how much
+    // staff took. So the order's payment label, such as "cash", decides who pays the whole refund.
+    // This rule must not change, because replaying a stored log entry must always give the same
+    // result.
     boolean free = PaidBy.FREE.equals(order.paidBy());
     boolean payBack = callOff.start().amounts() ? order.paidBy() == null : cents == 0 || !free;
     boolean owed = callOff.start().amounts() && cents > 0 && !payBack && !free;

@@ -40,8 +40,8 @@ import toystore.sales.order.payment.Payments;
 
 /**
  * Executes the steps of a call-off that a {@link CallOffPlan} chooses, while this replica leads
- * (docs/internals/design/tickets.md). The state in memory is only a cache: a new leader finds
- * everything that it needs to continue in the journal.
+ * (docs/internals/design/tickets.md). The state in memory is only a cache: the journal has
+ * everything that a new leader needs to continue.
  *
  * <p>Each log entry contains the state of the call-off that the leader had read, and has no effect
  * if that state has changed. So a delayed entry can neither close a reopened pool nor change how
@@ -51,15 +51,15 @@ import toystore.sales.order.payment.Payments;
  * it misses no sale in progress. This wait does not cover an exchange that reuses the seats of its
  * old tickets, because such an exchange needs no hold for those seats. So the replicas refuse an
  * exchange if the pool's call-off is still running, or if the call-off began after the leader had
- * asked the catalog for the exchange's units. An older, finished call-off does not block an
- * exchange, so the order log never needs to record that a pool was reopened.
+ * asked the catalog for the exchange's units. After an older, finished call-off, the catalog itself
+ * refuses exchanges until the pool is reopened. So the order log never needs to record a reopening.
  *
  * <p>Three rules deal with lost data. First, if the catalog is rolled back to a state from before a
- * pool was reopened, it shows the pool as called off again. When the catalog then applies a later
- * sale of that pool from the journal, it clears the called-off status, but keeps the pool closed
- * (see {@code BasketRules}). Second, a restore writes a new journal record for each running
- * call-off, so that the catalog closes the pool again. Third, a recovery of the catalog reads from
- * the journal which pools are called off.
+ * pool was reopened, it shows the pool as called off again. A later sale of that pool in the
+ * journal reveals the reopening. When the catalog applies that sale, it clears the called-off
+ * status, but keeps the pool closed (see {@code BasketRules}). Second, a restore writes a new
+ * journal record for each running call-off, so that the catalog closes the pool again. Third, a
+ * recovery of the catalog reads from the journal which pools are called off.
  */
 public final class CallOffService {
   /**
@@ -69,9 +69,10 @@ public final class CallOffService {
   private static final Duration WORK = Duration.ofSeconds(2);
 
   /**
-   * How long a new call-off searches the orders before it closes the pool without waiting for the
-   * end of the search. The search finds the products that have orders from this pool but do not use
-   * the pool any more. The seller must choose how to refund those products too.
+   * How long a new call-off searches the orders before it closes the pool early (see {@link
+   * CallOffPlan#closesEarly}). The search then continues while the pool is closed. It finds the
+   * products that have sold units of this pool but do not use the pool any more. The seller must
+   * choose how to refund those products too.
    */
   private static final Duration SEARCH_BEFORE_CLOSE = Duration.ofMillis(200);
 

@@ -36,8 +36,8 @@ final class PoolRows {
   /**
    * Updates the copy to the current state of the catalog.
    *
-   * @param resolveOldHolds whether the catalog should ask the order log early about the holds that
-   *     have been open for a while, to learn whether they were used
+   * @param resolveOldHolds if true, the catalog asks the order leader sooner than usual whether its
+   *     older open holds were used
    * @throws ApiException with status 404 if the catalog has no such pool
    */
   void refresh(boolean resolveOldHolds, Deadline deadline) throws IOException {

@@ -71,7 +71,8 @@ final class PoolSurvey {
 
   /**
    * The numbers of the orders that are for one of the pool's products and have valid tickets, but
-   * took no units of the pool.
+   * took no units of the pool. For example, the product may have been sold before it began to use
+   * the pool.
    */
   final BitSet outside = new BitSet();
 

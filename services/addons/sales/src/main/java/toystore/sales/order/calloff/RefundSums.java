@@ -24,10 +24,11 @@ record RefundSums(long orders, long tickets, Paid parts, long owedCents) {
     RefundRow row = requireNonNull(made.refund());
     Paid parts = row.parts();
     if (parts != null) {
-      // A call-off recognizes its refunds by a label in their field "once". But a client can set
-      // the same label on a refund of its own, and can choose any payer for that refund. So check
-      // who really took the order's money, and whether staff still owe the buyer a part of the
-      // refund.
+      // The payer in this record may differ from whoever took the order's money. A call-off
+      // recognizes its refunds by a label in their field "once", but a client can put the same
+      // label on its own refund, with any payer. So if the shop took none of the order's money,
+      // count all refunded money as the staff's part. That part is owed to the buyer unless staff
+      // have already paid it.
       boolean shopTook = requireNonNull(made.from().paid()).shop() > 0;
       long owed = row.payBack() || made.isOwed() ? parts.staff() : 0;
       return new RefundSums(

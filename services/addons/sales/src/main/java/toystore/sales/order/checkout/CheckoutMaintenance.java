@@ -20,9 +20,9 @@ public final class CheckoutMaintenance {
 
   /**
    * The interval at which the leader writes the current time to the order log while any checkout is
-   * reserved. If all replicas stop, the log time later continues from the last written time. This
-   * interval and the period of the leader's background tasks add up to less than a second, so that
-   * written time is less than a second before the stop.
+   * reserved. If all replicas stop, the log time later resumes from the last time that was written.
+   * That last write is less than a second before the stop, because this interval plus the period of
+   * the leader's background tasks is less than a second.
    */
   private static final long LOG_TIME_MS = 800;
 

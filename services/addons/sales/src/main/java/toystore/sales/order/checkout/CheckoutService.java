@@ -318,19 +318,23 @@ public final class CheckoutService {
 
   /**
    * Decides the attempts that have a {@link CheckoutStep}, normally by proposing one log entry with
-   * all these steps. It also makes sure that no earlier log entry can later contradict a refusal.
+   * all these steps.
+   *
+   * <p>When this method returns, every log entry that was proposed before the call has either been
+   * applied or can never be applied. So if the leader then refuses a request, no pending entry can
+   * make an earlier attempt of that request succeed after the refusal.
    *
    * <p>If the steps would change nothing, the leader proposes no entry, and takes the answers from
-   * a {@link DryRun}. Before that, it must wait for the outcome of all its earlier log entries, and
-   * confirm that it has led without a break since {@code term}.
+   * a {@link DryRun}. In that case it first waits for its pending log entries, and confirms that it
+   * has been the leader without a break since the Raft term {@code term}.
    */
   private void log(List<CheckoutAttempt> attempts, long term, Deadline deadline) throws Exception {
     List<CheckoutAttempt> stepping = attempts.stream().filter(each -> each.step() != null).toList();
     List<CheckoutStep> steps = stepping.stream().map(each -> requireNonNull(each.step())).toList();
     List<CheckoutAnswer> decided = null;
-    // The dry run happens twice. The first run only predicts whether a log entry is needed. If one
-    // is needed, the leader skips the second run, and with it the wait in confirmReads and the lock
-    // in betweenEntries.
+    // The dry run happens twice. The first run is cheap, and only predicts whether a log entry is
+    // needed. The second run gives the answers, but it must wait in confirmReads and take the lock
+    // in betweenEntries. So the leader skips it if an entry is needed anyway.
     if (DryRun.answers(book, steps, proposer.timeMs()) != null) {
       proposer.confirmReads(term, deadline.timeLimit());
       decided = log.betweenEntries(() -> DryRun.answers(bookForLog, steps, proposer.timeMs()));

@@ -21,7 +21,8 @@ public interface Queues {
 
   /**
    * Decides these requests, and stores the answer in each attempt. Before it refuses a request, it
-   * waits until every earlier log entry is either applied or can never be applied.
+   * waits until every log entry that was proposed earlier is either applied or can never be
+   * applied. Otherwise an earlier attempt of the request could still succeed after the refusal.
    */
   void decide(List<CheckoutAttempt> attempts, Deadline deadline) throws Exception;
 

@@ -30,11 +30,12 @@ public final class Payments {
   private Payments() {}
 
   /**
-   * Returns the order with the smallest unit of this host's currency added. Returns it unchanged if
-   * the store's feature level is too low for all replicas to read that field.
+   * Returns a copy of the order that also stores {@code unitCents}, the smallest unit of this
+   * host's currency. Returns the order unchanged if the store's feature level is too low for all
+   * replicas to read that field.
    *
-   * <p>The leader writes this unit into the log entry, and the replicas take it only from there,
-   * because hosts can have different currency settings.
+   * <p>The leader writes this unit into the log entry. The replicas use the unit from the entry
+   * instead of their own setting, because hosts can have different currency settings.
    */
   public static BoughtOrder inUnit(BoughtOrder bought, JournalBook journal, int unitCents) {
     return journal.level() >= FeatureLevel.SAFE_RESCUES

@@ -6,14 +6,16 @@ import java.util.function.IntFunction;
 
 /**
  * Sorts the checkouts of a draw, which puts a queue into a random order when its pool opens. The
- * sort key of a checkout is its <em>lot</em>: a hash of the draw's seed and the checkout's id. To
- * save memory, the sort uses one 8-byte key for each checkout instead of the whole lot.
+ * checkouts are ordered by their <em>lots</em>. A lot is a hash of the draw's seed and the
+ * checkout's id. To save memory, this class sorts 8-byte <em>sort keys</em> instead of the whole
+ * lots. A sort key consists of the first bits of a checkout's lot, followed by the checkout's
+ * index.
  */
 final class DrawOrder {
 
   /**
-   * The number of low bits of a sort key that contain the checkout's index. A queue always has
-   * fewer than 2^23 slots.
+   * The number of low bits of a sort key that contain the checkout's index. They are enough,
+   * because the indexes in a queue are always below 2^23.
    */
   private static final int INDEX_BITS = 23;
 

@@ -13,13 +13,13 @@ import toystore.replica.RecordTable;
 
 /**
  * The H2 table of the checkouts that take part in a queue's draw (its random ordering) although
- * they arrived after the pool had opened. A checkout joins the draw in this way if it is added to a
- * queue in which other checkouts still await the draw (see {@link WaitingRoom#joinsDraw}). Only a
- * leader of release 1.1.0 adds a checkout at such a time.
+ * they arrived after the pool had opened. This happens if a checkout is added between the opening
+ * and the draw, while other checkouts in the queue await that draw (see {@link
+ * WaitingRoom#joinsDraw}). Only a leader of release 1.1.0 adds checkouts in that interval.
  *
- * <p>A restarting replica cannot work out these checkouts again without the table. It reads only
- * the records of the checkouts that still wait, and the other checkouts that awaited the draw may
- * have left the queue by then.
+ * <p>A restarting replica needs the table, because it cannot tell whether other checkouts were
+ * awaiting the draw when a checkout arrived. Those other checkouts may have left the queue since
+ * then, and the replica reads only the records of the checkouts that still wait.
  */
 final class JoinedDraws {
   private record Row(long number) {}

@@ -43,9 +43,9 @@ public final class NewRequests {
 
   /**
    * The memory limit for the distinct baskets of all queues, in the units of {@link
-   * WantedBasket#weight}: about 25 MB. A queue may add a basket only if its own total weight is
-   * then at most the part of this limit that is still free. So one queue cannot take all the memory
-   * from the other queues.
+   * WantedBasket#weight}: about 25 MB. A queue may add a basket only if it then uses no more memory
+   * than remains free under this limit. So one queue cannot take all the memory from the other
+   * queues.
    */
   static final long MAX_WEIGHT = 800_000;
 
@@ -143,8 +143,8 @@ public final class NewRequests {
                     || plan.obstacle(pool) != null)
             .toList();
     // This request is not willing to wait, so refuse it if waiting checkouts have priority. A
-    // pool's pace (its limit of turns per minute) does not by itself block the request. It does so
-    // only if a waiting checkout could use the free units.
+    // pool's pace (its limit of turns per minute) may allow no turn at present. That blocks the
+    // request only if a waiting checkout could use the free units.
     for (Article pool : busy) {
       if (!stock.mayFit(demand)
           || (hasObstacle(pool) && !plan.isDue(pool))

@@ -27,9 +27,10 @@ public final class Pace {
   }
 
   /**
-   * Returns the time between two turns. It spreads a minute's turns over one minute plus {@code
-   * SLACK_MS}. A turn can be late by up to that slack without delaying the next turn, so without
-   * the addition, one minute could contain more turns than the pace allows.
+   * Returns the time between two turns: one minute plus {@code SLACK_MS}, divided by the pace. The
+   * slack is added because a late turn does not delay the next one, so turns can be up to {@code
+   * SLACK_MS} closer together than planned. Without it, one minute could contain more turns than
+   * the pace allows.
    */
   private static double intervalMs(Article pool) {
     return (60_000 + SLACK_MS) / pool.saleSetup().pace();

@@ -103,9 +103,9 @@ final class PlannedRound {
         logged.add(attempt);
       }
     }
-    // If a planned step was left out, expire no waiting checkout in this round. The plan may expire
-    // a checkout because the same customer reaches a limit through a turn in another queue. That
-    // turn may be the step that was left out.
+    // If a planned step was left out, expire no waiting checkout in this round, because an expiry
+    // can depend on that step. For example, a planned turn in one queue can bring a customer to a
+    // limit per customer. The plan then expires the same customer's checkout in another queue.
     List<Long> ends = complete ? plan.ends() : List.of();
     QueueRound.Outcome outcome =
         ends.isEmpty() && steps.isEmpty()

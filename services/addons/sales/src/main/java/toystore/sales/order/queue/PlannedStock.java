@@ -68,9 +68,11 @@ final class PlannedStock {
   }
 
   /**
-   * Returns whether a request that takes {@code need} from a product's own stock would leave too
-   * few units of that product for the checkouts in a queue. These checkouts need the quantity that
-   * they want of the product, but at most the quantity that the product's pools could still supply.
+   * Returns whether a request would leave too few units of a product for the checkouts that wait in
+   * a queue. {@code need} gives the product, and the units that the request takes from the
+   * product's stock. The units that remain must cover the quantity that the waiting checkouts want.
+   * If the product's pools could supply only a smaller quantity, covering that smaller quantity is
+   * enough.
    */
   boolean leavesTooFew(Demand.Need need, PoolQueue queue) {
     Article product = need.article();

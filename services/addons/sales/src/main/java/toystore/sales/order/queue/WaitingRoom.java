@@ -103,10 +103,11 @@ public final class WaitingRoom implements WaitingList, JournalRows.Index {
   }
 
   /**
-   * Corrects a wrong result of {@link #joinsDraw}: takes checkouts out of a pending draw if this
-   * record, which is about to be applied, shows that they do not take part in it. Such records come
-   * from release 1.1.0. When a replica of that release restarted, it forgot that checkouts which
-   * arrived after the opening had joined the draw.
+   * Takes checkouts out of a pending draw if this record, which is about to be applied, shows that
+   * they did not take part in the draw. This is needed only for a journal that release 1.1.0 has
+   * written. When a replica of that release restarted, it forgot that checkouts which arrived after
+   * the opening had joined the draw (see {@link #joinsDraw}). Its later records then treat these
+   * checkouts as if they had never joined.
    *
    * <p>Two kinds of record show that checkouts have not joined the draw. The first is a turn,
    * because a leader gives no turn while any checkout of the queue awaits a draw. The second is a

@@ -45,11 +45,13 @@ public final class TicketRepetition {
   /**
    * Creates the task for the changes in {@code file}, which need not exist.
    *
-   * @param logsOriginals returns whether the store has the feature level {@link
-   *     FeatureLevel#SAFE_RESCUES}. From that level on, repeating a lost replacement gives the
-   *     ticket the same code as the lost replacement did. Below it, the ticket gets a different new
-   *     code. The task also runs below that level if a request needs it, because the level cannot
-   *     rise while a host is down, and admissions must not wait for that host
+   * <p>From the feature level {@link FeatureLevel#SAFE_RESCUES} on, repeating a lost replacement
+   * gives the ticket the same code as the lost replacement did. Below that level, the ticket gets a
+   * different new code. If a request depends on the lost changes, they are repeated at once, even
+   * below that level. The level cannot rise while a host is down, and admissions must not wait for
+   * that host.
+   *
+   * @param logsOriginals returns whether the store has reached that feature level
    */
   public TicketRepetition(
       OrderLog log, OrderProposer proposer, Path file, Callable<Boolean> logsOriginals) {
