@@ -172,13 +172,13 @@ final class HoldService {
   }
 
   /**
-   * Deletes the ended holds that were requested before a time. Does nothing until the stock has
-   * been compared with the order log.
+   * Deletes the ended holds that were requested before a time. Afterwards the catalog assumes that
+   * every hold from before that time has ended, even a hold that it has no record of.
    *
-   * <p>The comparison must come first because of what the deletion implies. Afterwards the catalog
-   * assumes that every hold from before that time has ended, even a hold that it never made. So the
-   * comparison would skip an old order with such a hold, and its units would never be counted as
-   * sold.
+   * <p>This method therefore does nothing until the stock has been compared with the order log.
+   * That comparison finds the orders that the stock does not count as sold, but it skips orders
+   * whose holds have ended. After the deletion, it would skip every old order, and the units of an
+   * uncounted old order would never be counted as sold.
    */
   void prune(long beforeMs) throws Exception {
     if (!accounted.isCompared()) {

@@ -71,9 +71,10 @@ final class JournalMoveApplier {
           result = commits.refuse(() -> state.holds().refusals(moves, holds));
         }
       }
-      // The answer tells the order leader for how many journal records readers already see the
-      // moves. If the baskets were refused without a Raft log entry, no new moves were applied. The
-      // answer then repeats the number of records that the order leader sent.
+      // The answer tells the order leader how many journal records the published stock reflects.
+      // Baskets are refused without a Raft log entry only if the catalog has already applied the
+      // whole journal. In that case, this number is the length of the journal, which the order
+      // leader has sent.
       long followed = moves.count();
       if (result == null) {
         result = commitBaskets(moves, released, holds);
@@ -118,9 +119,11 @@ final class JournalMoveApplier {
 
   /**
    * Lets readers see the changes of commands that were applied after their proposer had stopped
-   * waiting for them. Without this method, readers might never see such a restock. The next
-   * purchase of the product would make it visible, but clients do not buy a product that they see
-   * as out of stock.
+   * waiting for them.
+   *
+   * <p>This matters most if the command restocked a sold-out product. Without this method, readers
+   * might never see the new units. The next purchase of the product would make them visible, but
+   * clients do not buy a product that they see as out of stock.
    */
   void publishMissed() throws Exception {
     following.lockInterruptibly();

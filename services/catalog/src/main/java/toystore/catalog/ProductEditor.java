@@ -78,9 +78,10 @@ final class ProductEditor {
       gate.await(this::checksSetupRisks, () -> "one runs an older version or does not answer");
     }
     // If ownKey is true, the request is recorded under an id that is derived from both the
-    // idempotency key and the user's name, so that different users can use the same key. The state
-    // machine recognizes a retry by such an id only after it has applied at least one journal
-    // record, which shows that all replicas support these ids. So ownKey stays false until then.
+    // idempotency key and the user's name, so that different users can use the same key. Older
+    // releases do not support these ids. A store has journal records only once all its replicas
+    // support them, so the state machine looks up retries under these ids only after it has applied
+    // the first journal record. Until then, ownKey stays false.
     boolean ownKey =
         identified
             && KeyIds.isShared(request.id())

@@ -30,9 +30,10 @@ import toystore.settings.RecoveryFiles.Units;
  * from its last surviving host ({@code toyctl recover}), or repairs a store that has only one
  * catalog replica ({@code toyctl heal}).
  *
- * <p>The catalog's Raft log and the order log may have ended at different times. So the catalog
- * keeps only the total number of stocked units of each product, and takes the sold and reserved
- * units from the order replica.
+ * <p>The surviving catalog replica can be ahead of the surviving order replica, or behind it, so
+ * the two can disagree about what was sold. The catalog therefore keeps only the total number of
+ * stocked units of each product, and takes the numbers of sold and reserved units from the order
+ * replica.
  */
 public final class CatalogRecovery implements ReplicaRecovery.Reconciliation<CatalogState> {
   private static final System.Logger LOG = System.getLogger(CatalogRecovery.class.getName());

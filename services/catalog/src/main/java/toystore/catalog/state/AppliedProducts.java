@@ -193,8 +193,9 @@ public final class AppliedProducts {
   }
 
   /**
-   * Returns the current counts of edits and of recorded changes ({@link CatalogEdits.Mark}). A
-   * reader compares two such marks to find out whether any product was edited in between.
+   * Returns a {@link CatalogEdits.Mark} with two counts: the number of edits so far, and the length
+   * of the products' change history. An <em>edit</em> is any change of a product or pool other than
+   * by a sale. A reader compares two marks to find out whether any product was edited in between.
    *
    * @param process the id of this catalog process. The edits are counted only in memory, so the
    *     counts of different processes cannot be compared

@@ -244,10 +244,12 @@ public final class CatalogStateMachine {
   }
 
   /**
-   * Returns whether the import of a new store's initial products is complete. A store can also
-   * start without products. That import leaves no product row that could show its completion, so it
-   * sets {@code prunedBeforeMs} to 1 as a marker. The marker is unambiguous, because the field is
-   * otherwise 0 until the catalog has begun to serve or is restored.
+   * Returns whether the import of a new store's initial products is complete.
+   *
+   * <p>Normally the product rows show this. But a store can also start without products, and its
+   * empty import leaves no rows. An empty import therefore sets {@code prunedBeforeMs} to 1 as a
+   * marker. Nothing else raises this field above 0 before the import is complete: it otherwise
+   * changes only once the catalog serves, or through a restore.
    */
   boolean isImported() {
     return products.isComplete() || (products.size() == 0 && prunedBeforeMs > 0);
@@ -257,9 +259,9 @@ public final class CatalogStateMachine {
     Map<String, ProductRow> rows = new LinkedHashMap<>();
     products.all().forEach(row -> rows.put(row.name(), row.withVersionFrom(least)));
     // The version that clients see is the sum of a product's own version, the versions of its
-    // pools, and an offset. Each of these versions was just raised to a very large number, so their
-    // sum could be too large for a JavaScript number. Adjust the offset so that the sum is raised
-    // only once.
+    // pools, and an offset. The product and each of its pools were just raised to the very large
+    // version `least`, so the sum could be too large for a JavaScript number. Adjust the offset so
+    // that the sum becomes `least`, or keeps its old value if that was higher.
     for (ProductRow row : products.all()) {
       long version = Math.max(least, EffectiveProduct.of(row, products::get).version());
       rows.put(

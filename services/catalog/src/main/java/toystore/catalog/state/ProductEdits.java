@@ -166,9 +166,9 @@ final class ProductEdits {
       if (setup != null) {
         setup = edit.judged() ? Setups.withDefaultClose(after.saleSetup(), setup) : setup;
         after = rules.apply(after, setup, requireNonNullElse(edit.wallMs(), edit.timeMs()));
-        // Set the requested restock policy a second time. A row that uses pools is forced to never
-        // refill, so the first attempt may have been overridden. The new setup may have removed the
-        // pools, and then the requested policy must apply.
+        // Set the requested restock policy again, because rules.apply turns refills off for a
+        // product that used pools before this change. If the change has removed those pools, the
+        // requested policy must apply.
         after = after.withRules(change.restock(), null);
       }
       if (before == null) {

@@ -176,10 +176,11 @@ public final class NumberNotation {
     if (marks.equals(Set.of(other)) || (marks.isEmpty() && hasSign && store.isWhole())) {
       return other.value(text);
     }
-    // If the file's other numbers use the same character as their decimal mark, read it as the
-    // decimal mark of a price too. For other columns, such as the quantity, this is not enough,
-    // because a person may still type 1.000 for a thousand units. Such a column must also look as
-    // if a program wrote it with three decimal places in every cell.
+    // If the file's other numbers use the same character as their decimal mark, read it as a
+    // decimal mark here too, provided that this is a price. In another column, such as the
+    // quantity, a person may still have typed 1.000 for a thousand units. So there it is read as a
+    // decimal mark only if a program seems to have written the whole column with three decimal
+    // places.
     boolean isUniform = withThreePlaces.contains(column) && !withoutMark.contains(column);
     boolean isPrice = column.equals(PRICE);
     if (marks.size() == 1 && (isPrice || isUniform)) {
