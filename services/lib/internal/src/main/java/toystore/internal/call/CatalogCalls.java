@@ -172,8 +172,8 @@ public final class CatalogCalls {
           Call.get("/product-changes", ChangesAfter.class, encodedJson(), LEADER_ONLY);
 
   /**
-   * Asks the catalog leader for the milliseconds until the next sale opens. The answer is 0 if no
-   * sale opens soon, or if the store is busy selling.
+   * Asks the catalog leader for the milliseconds until the next sale opens, so that a front end can
+   * schedule a rehearsal. The answer is 0 if no sale opens soon, or if the store is busy selling.
    */
   public static final Call<Nothing, Long> NEXT_OPENING =
       Call.get("/next-opening", json(Long.class), LEADER_ONLY);

@@ -20,8 +20,8 @@ import toystore.internal.http.ApiPaths;
  */
 public record OrderProof(long order, String text) implements CborRecord {
   /**
-   * The placeholder that a front end sends to a replica as the proof, if a client reads an order
-   * without giving a proof.
+   * The placeholder that a front end sends to a replica as the proof, if a client reads an order's
+   * tickets without giving a proof.
    */
   public static final String NONE = "none";
 

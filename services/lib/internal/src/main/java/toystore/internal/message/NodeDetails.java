@@ -16,8 +16,9 @@ import toystore.protocol.api.Added;
  * @param leaderSinceMs the time at which this node learned who the current leader is
  * @param heartbeatAgeMs how many milliseconds ago this follower received the last message from its
  *     leader
- * @param transferObstacle why this leader does not transfer leadership to the member with the
- *     highest id now; null if this node does not lead or is about to transfer leadership
+ * @param transferObstacle why this leader does not yet transfer the leadership to the preferred
+ *     leader, which is the member with the highest id; null if this node does not lead or is about
+ *     to transfer the leadership
  * @param busy null unless the node is a busy front end
  * @param lostFiles a sentence that says which replica has lost its files, if this replica refuses
  *     changes for that reason; otherwise null

@@ -137,7 +137,7 @@ public record BackupManifest(
   public record Products(String name, long count, long logIndex, String sha256) {}
 
   /**
-   * The file with the changes of products that people have made.
+   * The file with the products' change history.
    *
    * @param sha256 the SHA-256 hash of the file, in lower-case hex
    */

@@ -100,9 +100,10 @@ public record Description(
 
   /** Returns the smallest change that turns this description into the description {@code row}. */
   public Description changeTo(Description row) {
-    // Without an explicit value for "door", a pool has a door unless it is a share, so the default
-    // changes with partOf. An explicit value does not change with partOf. So the change must also
-    // set the door if partOf differs and either description has an explicit value.
+    // The change must set "door" in three cases. First, the target has an explicit door for all
+    // tickets, and this description has no explicit value. In the other two cases, at least one
+    // description has an explicit value, and either hasDoor() or partOf differs. partOf matters
+    // because the default for "door" depends on it, while an explicit value does not.
     boolean setsDoor =
         (door == null && row.hasDoorForAll())
             || ((door != null || row.door != null)

@@ -65,8 +65,8 @@ public record ProductChanges(
   /**
    * Returns whether the request needs an idempotency key, because a repetition with a new id would
    * change the stock a second time. Adding a product needs no key by itself, because the catalog
-   * refuses to add the same product again. But a request that both retires and adds products needs
-   * a key, because a retired product can be added again.
+   * refuses to add the same product again. But the catalog does allow adding a retired product
+   * again. So a request that both retires and adds products could succeed twice, and needs a key.
    */
   public boolean needKey() {
     List<Action> actions = changes.stream().map(Change::action).toList();

@@ -22,8 +22,9 @@ import toystore.protocol.api.SaleState;
  * @param closed whether the catalog's Raft log has recorded that the closing time has passed
  * @param pace the most turns that the queue gives in a minute, or 0 for no limit
  * @param openings how often the pool's sale has opened while the pool had a queue
- * @param versionOffset a number that is added to a product's version. Clients see the sum of this
- *     offset, the product's own version, and the versions of its pools. Null if the product has
+ * @param versionOffset a correction of the product's version. The version that clients see is the
+ *     sum of the product's own version, the versions of its pools, and this offset. The offset
+ *     keeps that sum from jumping when the product joins or leaves a pool. Null if the product has
  *     never used a pool
  * @param calledOff the state of the call-off that has closed the pool; null if there was none, or
  *     if the pool was opened again afterwards

@@ -248,9 +248,11 @@ public final class SetupRisks {
               pool.name(),
               "cannot change between unlimited and a number; add another pool, and let the products use it"));
     }
-    // Count the units that were taken by products which used this pool earlier, but have left it or
-    // are retired. The caller checks the pool's current products. It is unknown which other pools
-    // the former products used, so the checks below assume the worst.
+    // Count the units that were taken by former products: products that used this pool earlier, but
+    // no longer use it or are retired. (The caller checks the pool's current products.) It is
+    // unknown which other pools the former products used, so the two checks below assume the worst.
+    // The first assumes that their tickets took no seats of the pool's new evening. The second
+    // assumes that their tickets are also admitted at another door on the same evening.
     long former = concernsUsers(old, pool) ? takenByFormerProducts(old) : 0;
     String evening = partOf(pool);
     if (former > 0 && evening != null && !evening.equals(partOf(old))) {

@@ -60,9 +60,10 @@ public record RestoreEffects(
     public void add(JournalRecord record) {
       JournalEntry entry = record.entry();
       if (!entry.fromRestore()) {
-        // This is an ordinary record, so any restore before it is an earlier restore, after which
-        // the store ran again. Forget the checkouts that the earlier restore ended, because they
-        // are not effects of the current restore.
+        // justClosed and justLeft remember the checkouts that a restore's records have ended. These
+        // checkouts count as effects only if those records are the last in the journal. This record
+        // is an ordinary one, so the store has run again after that restore. Remove the checkouts
+        // from the effects, because they belong to an earlier restore.
         justClosed.forEach(open::remove);
         justClosed.clear();
         waiting -= justLeft;

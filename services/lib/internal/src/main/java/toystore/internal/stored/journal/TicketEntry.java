@@ -35,8 +35,10 @@ public sealed interface TicketEntry extends JournalEntry {
   @Nullable Original original();
 
   /**
-   * Identifies the record that first made a change. A repetition after a restore uses these values,
-   * so that the change keeps its time, and a replaced ticket keeps its new code.
+   * Identifies the record that first made a change. When the leader repeats the change after a
+   * restore, it takes the time from {@code wallMs}. If the change replaced the ticket's code, the
+   * new code is derived from {@code hash}. So the repeated change has the same time and gives the
+   * same code as the original change.
    *
    * @param hash the running hash of that record
    * @param wallMs the time of that record on the leader's wall clock

@@ -68,9 +68,9 @@ public record BasketHold(
   public record PoolClaim(String name, long owned, long pending) {}
 
   /**
-   * Returns whether the leader has checked that this basket may take units without passing anybody
-   * in a queue. If the leader has not checked this, and the basket uses a pool with a queue, the
-   * catalog answers {@link NotInTurn}.
+   * Returns whether the order leader has checked that this basket may take its units without
+   * overtaking any checkout that waits in a queue. If the leader has not checked this, and the
+   * basket uses a pool with a queue, the catalog answers {@link NotInTurn}.
    *
    * <p>Any value of {@code inTurn} other than null counts as true, even false. No release has
    * stored false. That value occurs only in the recorded bytes of the compatibility tests, and has

@@ -161,9 +161,12 @@ public final class Demand {
   }
 
   /**
-   * Returns the pools that have a queue and from which this basket needs units. In an exchange,
-   * this omits a pool for which the old tickets already supply enough units. The queue of such a
-   * pool can still apply to the exchange, but only the order leader checks that.
+   * Returns the pools that have a queue and from which this basket needs units.
+   *
+   * <p>In an exchange, the result omits a pool for which the old tickets already supply enough
+   * units. The exchange may still have to give way to the checkouts in that pool's queue, if they
+   * need units that it takes from another pool or product. The order leader checks that case; the
+   * catalog does not.
    */
   public List<Article> queues() {
     return shares.isEmpty()
