@@ -57,9 +57,10 @@ public final class LogRetention {
 
   /**
    * Creates the retention policy of a member that has just started and has not applied an entry
-   * yet.
+   * since its start.
    *
-   * @param persist see {@link ReplicatedState#persist}
+   * @param persist makes the changes of all applied entries durable, and supplies the position of
+   *     the last durable entry; see {@link ReplicatedState#persist}
    * @param appliedIndex the index of the last entry whose changes the state machine contains
    */
   public LogRetention(
