@@ -62,9 +62,10 @@ public final class BuiltinLog implements ReplicatedLog {
       VoteFile vote = new VoteFile(current);
       PersistentState persistent = files.persistent();
       if (recovered.term() > persistent.term()) {
-        // The state machine's data were fetched from a member that was in a later term. Store that
-        // term, because the term in the vote file must be at least as high as every term in the
-        // Raft log. This member has not voted in that term.
+        // The state machine's data were fetched from a member that was in a later term, and the
+        // Raft log will continue from their position. Store that term, because the term in the vote
+        // file must be at least as high as every term in the log. This member has not voted in that
+        // term.
         persistent = new PersistentState(recovered.term(), null);
         vote.write(persistent);
       }

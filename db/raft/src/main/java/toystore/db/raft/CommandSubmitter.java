@@ -59,7 +59,8 @@ final class CommandSubmitter {
     leader.sendToFollowers();
     try {
       var _ = log.sync();
-      // Read the synced index again: the log may have been truncated since the sync.
+      // Use the current synced index and not the result of sync(), because another thread may have
+      // truncated the log since the sync.
       member.update(() -> raft.logSynced(log.syncedIndex()));
       applier.applyCommitted();
     } catch (UncheckedIOException e) {

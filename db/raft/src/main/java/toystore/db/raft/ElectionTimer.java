@@ -112,9 +112,10 @@ final class ElectionTimer implements Closeable {
   private long check(long lateNanos) {
     boolean processWasPaused = patience.isOverdue(lateNanos, stepDownNanos);
     patience.observeDelay(lateNanos);
-    // If this thread has woken late, the process was probably paused, and messages from the other
-    // members may have arrived but not been read yet. So skip this check and wait one more
-    // interval. Never skip twice in a row, or repeated pauses could delay the check forever.
+    // If this thread has woken late, messages from the other members may have arrived but not been
+    // read yet, so the timeouts could expire wrongly. Therefore skip this check and wait one more
+    // interval. Do not skip it after a long pause (processWasPaused), which must make a leader step
+    // down. Never skip twice in a row, or repeated delays could postpone the check forever.
     waitedAfterPause =
         lateNanos > Patience.HARMLESS_DELAY && !processWasPaused && !waitedAfterPause;
     if (waitedAfterPause) {

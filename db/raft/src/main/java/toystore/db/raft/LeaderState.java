@@ -25,8 +25,9 @@ import toystore.db.raft.transport.RaftClient;
  * The state of a leader in one term: a replicator for each follower, and the pending submissions. A
  * pending submission is the future of a submitted command whose entry is not applied yet.
  *
- * <p>Each term has its own object. After {@link #end}, the object ignores responses that arrive
- * late, because they refer to the log of the ended term, which may have changed since.
+ * <p>Each term has its own object. After {@link #end}, the object ignores responses that still
+ * arrive. They acknowledge the entries that this member had while it led, and a later leader may
+ * have replaced those entries since.
  *
  * <p>In this class, "the lock of the member" is the lock in {@link MemberState}.
  */
@@ -219,10 +220,13 @@ final class LeaderState implements ReplicationSource {
   }
 
   /**
-   * Returns the commit index for a linearizable read on a follower. If the leader and this follower
-   * together are a majority, the follower's request itself confirms the leadership, and the future
-   * completes at once. The follower may therefore use the result only if it is in this leader's
-   * term. The lock of the member must not be held.
+   * Returns the commit index for a linearizable read on a follower, once a majority has confirmed
+   * that this member still leads. The lock of the member must not be held.
+   *
+   * <p>If the leader and this follower together are a majority, the follower's request counts as
+   * the confirmation, and the future completes at once. That confirmation is valid only if the
+   * follower was in this leader's term when it asked, so the follower must compare the terms before
+   * it uses the result.
    */
   CompletableFuture<Long> commitIndexForFollower(String follower) {
     Long commitIndex =

@@ -20,8 +20,9 @@ import toystore.db.raft.core.Raft;
 
 /**
  * Runs the periodic checks of a member. On the leader, it checks that entries are still being
- * committed, and whether leadership should be transferred to the member with the highest id. On a
- * follower, it points the {@link LeaderFailureDetector} at the current leader.
+ * committed, and whether leadership should be transferred to the preferred leader, which is the
+ * member with the highest id. On a follower, it points the {@link LeaderFailureDetector} at the
+ * current leader.
  */
 final class LeadershipMonitor implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(LeadershipMonitor.class.getName());

@@ -30,7 +30,10 @@ final class LinearizableReads {
     this.applier = applier;
   }
 
-  /** See {@link ReplicatedLog#barrier}. */
+  /**
+   * Returns a future that completes when this member has applied every entry that was committed
+   * before this call. Implements {@link ReplicatedLog#barrier}.
+   */
   CompletableFuture<Void> barrier() {
     LeaderState leader = member.leaderState();
     CompletableFuture<Long> commitIndex =
@@ -53,8 +56,9 @@ final class LinearizableReads {
 
   /**
    * Asks the leader for its commit index on behalf of the barriers on this follower, with one call
-   * at a time. A barrier that begins during a call waits for the next call. All waiting barriers
-   * share the result of that next call.
+   * at a time. A barrier that begins during a call waits for the next call, because the running
+   * call may return a commit index from before the barrier began. All waiting barriers share the
+   * result of that next call.
    */
   private final class LeaderCalls {
     private @Nullable CompletableFuture<Long> next;

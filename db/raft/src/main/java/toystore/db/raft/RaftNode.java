@@ -165,7 +165,9 @@ final class RaftNode implements Closeable {
     scrubber.start();
   }
 
-  /** See {@link CommandSubmitter#submit}. */
+  /**
+   * Appends a command to the Raft log if this member leads; see {@link CommandSubmitter#submit}.
+   */
   CompletableFuture<ReplicatedLog.Applied> submit(byte[] command) {
     return submit(command, ReplicatedLog.ANY_TERM);
   }
@@ -174,12 +176,18 @@ final class RaftNode implements Closeable {
     return submitter.submit(command, term);
   }
 
-  /** See {@link ReplicatedLog#hasFiles}. */
+  /**
+   * Returns whether the files with this member's vote and newest entries still exist; see {@link
+   * ReplicatedLog#hasFiles}.
+   */
   boolean hasFiles() {
     return new VoteFile(log.directory()).exists() && log.hasLastSegment();
   }
 
-  /** See {@link ReplicatedLog#barrier}. */
+  /**
+   * Returns a future that completes when this member has applied every entry that was committed
+   * before this call; see {@link ReplicatedLog#barrier}.
+   */
   CompletableFuture<Void> barrier() {
     return reads.barrier();
   }
@@ -225,7 +233,10 @@ final class RaftNode implements Closeable {
     return state.otherMember(name);
   }
 
-  /** See {@link StateTransfer#learnMembers}. */
+  /**
+   * Asks the other members for the group's member list, if this member does not know the list; see
+   * {@link StateTransfer#learnMembers}.
+   */
   void learnMembers() {
     stateTransfer.learnMembers();
   }

@@ -82,14 +82,14 @@ final class ReadIndex {
 
   /**
    * Returns whether a follower that asks for the commit index may get it without waiting for a
-   * round. That is so if the leader and this follower together are a majority. The lock of the
-   * member must be held.
+   * round. That is so if the leader and this follower together are a majority, because the
+   * follower's request then confirms the leader. The lock of the member must be held.
    *
-   * <p>Before the follower can read, it must apply the entries up to that index. It does so only
-   * after an AppendEntries request has told it that they are committed. So if the result is true
-   * and the commit index has advanced since the last round started, this method starts a round
-   * anyway. The round makes the leader send a request at once, and the follower's read does not
-   * have to wait for the next regular heartbeat.
+   * <p>If the result is true and the commit index has advanced since the last round started, this
+   * method also starts a round for which no read waits. The round makes the leader send an
+   * AppendEntries request at once. The follower needs that request before it can read, because it
+   * applies entries only after an AppendEntries request has told it that they are committed.
+   * Without the round, it would wait for the next regular heartbeat.
    */
   boolean announceTo(String follower) {
     if (!rounds.isMajorityWith(follower)) {
@@ -102,7 +102,10 @@ final class ReadIndex {
     return true;
   }
 
-  /** See {@link ReadRounds#handleResponse}. The lock of the member must be held. */
+  /**
+   * Records a follower's response to a request that was sent while {@code round} was the latest
+   * round; see {@link ReadRounds#handleResponse}. The lock of the member must be held.
+   */
   void handleResponse(String follower, long round) {
     confirmed.addAll(rounds.handleResponse(follower, round));
   }

@@ -124,7 +124,11 @@ final class StateTransfer implements Closeable {
     }
   }
 
-  /** Prevents interrupts from here on, because an interrupt would close the files of the log. */
+  /**
+   * Prevents {@link #cancelUnlessFrom} and {@link #close} from interrupting the thread of the
+   * running transfer, and clears a pending interrupt. That thread is about to change the files of
+   * the Raft log and to apply entries, and a cancellation must not interrupt this work.
+   */
   private synchronized void stopInterrupts() {
     interruptible = false;
     var _ = Thread.interrupted();

@@ -21,9 +21,10 @@ import toystore.db.log.Member;
  */
 public record MemberHistory(List<MemberList> lists) {
   /**
-   * The position at which {@link #learn} inserts an unknown list, directly after the first list.
-   * Another member's answer contains only the first list and the requested list. The inserted list
-   * marks the gap between these two.
+   * The position of the unknown list that {@link #learn} inserts directly after the first list.
+   * When a member asks another member for a list that it has missed, the answer contains only the
+   * group's first list and the requested list. The inserted unknown list records that other lists
+   * may lie between these two.
    */
   private static final LogPosition FIRST_ENTRY = new LogPosition(0, 0);
 
@@ -121,18 +122,19 @@ public record MemberHistory(List<MemberList> lists) {
 
   /**
    * Returns the first list and the list that was in effect at this index. Returns null if this
-   * member does not know both lists. No entry comes before index 0, so the list in effect at index
-   * -1 is always the first list.
+   * member cannot be sure of both lists. The index -1 means the time before the first entry, when
+   * the first list was in effect.
    */
   @Nullable MemberHistory asOf(long index) {
     MemberHistory past = truncateFrom(index + 1);
     List<MemberList> later = lists.subList(past.lists().size(), lists.size());
     if (index >= 0 && !later.stream().allMatch(MemberList::isKnown)) {
       // An unknown list comes after this index, so this member has skipped entries by installing a
-      // state. The skipped entries may include membership changes at or before this index. That is
-      // possible even if a known list lies between this index and the unknown list. The entry with
-      // that known list may never have been committed, so it does not prove that this member
-      // received the committed entries before it.
+      // state. The skipped entries may include membership changes at or before this index.
+      //
+      // A known list between this index and the unknown list does not rule that out. Its entry may
+      // come from an uncommitted part of the log that the installed state has replaced, and the
+      // committed entries at those indexes may be different.
       return null;
     }
     past = past.summary();

@@ -52,7 +52,10 @@ public final class ServingAbility {
     this.serves = serves;
   }
 
-  /** See {@link ReplicatedLog#setAbleToServe}. */
+  /**
+   * Records whether the service could serve clients if this member led; see {@link
+   * ReplicatedLog#setAbleToServe}.
+   */
   public synchronized void report(boolean able, long now) {
     boolean before = last == null || last.able();
     if (able != before) {
@@ -60,7 +63,10 @@ public final class ServingAbility {
     }
   }
 
-  /** See {@link ReplicatedLog#setDeclinesLeadership}. */
+  /**
+   * Sets whether this member prefers that another member leads; see {@link
+   * ReplicatedLog#setDeclinesLeadership}.
+   */
   public synchronized void setDeclines(boolean declines) {
     this.declines = declines;
   }

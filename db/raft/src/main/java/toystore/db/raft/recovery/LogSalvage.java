@@ -14,9 +14,9 @@ import toystore.db.raft.log.SegmentName;
 
 /**
  * Copies the best part of a damaged Raft log, so that the only member of a group can continue with
- * that part. Damage divides the log into <i>parts</i>: ranges of consecutive intact entries. The
- * member can use a part if its data already contain the changes of all entries before this part.
- * The best part is the usable part that ends at the highest index.
+ * that part. Damage divides the log into <i>parts</i>: ranges of consecutive intact entries. A part
+ * is usable if the member's data (its state machine) already contain the changes of all entries
+ * before the part. The best part is the usable part that ends at the highest index.
  */
 final class LogSalvage {
   private static final System.Logger LOG = System.getLogger(LogSalvage.class.getName());

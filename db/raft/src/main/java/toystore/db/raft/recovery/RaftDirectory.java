@@ -49,17 +49,26 @@ public sealed interface RaftDirectory {
       unused = List.copyOf(unused);
     }
 
-    /** See {@link CheckedLogFiles.Intact#firstIndex}. */
+    /**
+     * Returns the index of the first entry, or -1 if the log never had an entry; see {@link
+     * CheckedLogFiles.Intact#firstIndex}.
+     */
     public long firstIndex() {
       return lastIndex() < 0 ? -1 : segments.getFirst().base().index() + 1;
     }
 
-    /** See {@link CheckedLogFiles.Intact#lastIndex}. */
+    /**
+     * Returns the index of the last entry, or -1 if the log never had an entry; see {@link
+     * CheckedLogFiles.Intact#lastIndex}.
+     */
     public long lastIndex() {
       return segments.isEmpty() ? -1 : segments.getLast().lastIndex();
     }
 
-    /** See {@link LogContent.EntrySource#readTo}. */
+    /**
+     * Passes the entries to the receiver in order, until the receiver returns false; see {@link
+     * LogContent.EntrySource#readTo}.
+     */
     public void readTo(LogContent.EntryReceiver receiver) throws IOException {
       for (Segment segment : segments) {
         long next = segment.base().index() + 1;
@@ -128,7 +137,10 @@ public sealed interface RaftDirectory {
     return RaftDirectoryWriter.replaceDamaged(group, directory, self, applied);
   }
 
-  /** See {@link LogEngine#createCopy}. */
+  /**
+   * Atomically creates a directory with the term, the vote and the entries of a log that another
+   * engine has written; see {@link LogEngine#createCopy}.
+   */
   static void createCopy(UUID group, List<Member> members, Path directory, LogContent content)
       throws IOException {
     RaftDirectoryWriter.createCopy(group, members, directory, content);

@@ -80,8 +80,8 @@ final class RaftDirectoryReader {
   private static void requireSameMembers(
       MemberHistory recorded, MemberList settings, Path directory) {
     List<MemberList> known = recorded.lists().stream().filter(MemberList::isKnown).toList();
-    // Accept the last two lists. After a membership change, the settings may still contain the
-    // members from before the change.
+    // The settings may match either of the last two stored member lists. After a membership change,
+    // the settings may still contain the members from before the change.
     List<MemberList> accepted = known.subList(Math.max(0, known.size() - 2), known.size());
     if (!accepted.isEmpty() && accepted.stream().noneMatch(settings::hasSameMembers)) {
       throw new LogStorageException(

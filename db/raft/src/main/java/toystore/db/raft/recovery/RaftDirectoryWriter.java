@@ -46,7 +46,10 @@ final class RaftDirectoryWriter {
     }
   }
 
-  /** See {@link RaftDirectory#replaceDamaged}. */
+  /**
+   * Replaces the damaged directory of a group's only member with a new directory that contains the
+   * usable entries; see {@link RaftDirectory#replaceDamaged}.
+   */
   static RaftDirectory.Intact replaceDamaged(
       UUID group, Path directory, Member self, LogPosition applied) {
     try {
@@ -69,7 +72,10 @@ final class RaftDirectoryWriter {
     }
   }
 
-  /** See {@link RaftDirectory#createCopy}. */
+  /**
+   * Creates a directory with the content of a log that another engine has written; see {@link
+   * RaftDirectory#createCopy}.
+   */
   static void createCopy(UUID group, List<Member> members, Path directory, LogContent content)
       throws IOException {
     Path created = createTemporary(group, directory);

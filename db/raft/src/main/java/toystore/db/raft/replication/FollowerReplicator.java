@@ -102,12 +102,12 @@ public final class FollowerReplicator {
             .start(() -> receiveAll(connection));
         while (isInUse(connection)) {
           long pauseNanos = sender.sendAll();
-          // Do not park if another thread failed to take the sender's lock and therefore relies on
-          // this thread to send its entries.
+          // Do not park if a send is requested. Another thread then wanted to send new entries
+          // while this thread held the sender's lock, and has left them for this thread to send.
           //
-          // Also check the connection again. When the connection ends, another thread unparks this
-          // thread. But waiting for a lock also parks this thread, so such a wait may have consumed
-          // that wake-up.
+          // Do not park either if the connection has ended. The thread that ends the connection
+          // unparks this thread, but that wake-up can get lost: if this thread was waiting for a
+          // lock in sendAll at that time, the wait has consumed it.
           if (!sender.isSendRequested() && isInUse(connection)) {
             LockSupport.parkNanos(pauseNanos);
           }

@@ -22,10 +22,14 @@ public final class ReplicationRequestBuilder {
   }
 
   /**
-   * Builds the next request for a follower, as {@link ReplicationSource#nextRequest} describes.
+   * Builds the next request for a follower that needs the entries from {@code nextIndex} on. If the
+   * leader has already deleted the first of these entries, the request is an {@code InstallState},
+   * which tells the follower to fetch the leader's data instead. See {@link
+   * ReplicationSource#nextRequest}.
    *
-   * @param readRound the number of the leader's latest round of confirmations for linearizable
-   *     reads (see {@code ReadRounds}); it is passed on in the result
+   * @param readRound the number of the latest <i>read round</i>, in which the leader asks its
+   *     followers to confirm its leadership for linearizable reads (see {@code ReadRounds}). This
+   *     method only copies the number into the result
    */
   public Request next(long nextIndex, int maxBytes, long readRound) {
     long base = log.base().index();
@@ -40,7 +44,10 @@ public final class ReplicationRequestBuilder {
     return new Request(Kind.APPEND_ENTRIES, message, nextIndex + entries.size(), readRound);
   }
 
-  /** See {@link ReplicationSource#isLarger}. */
+  /**
+   * Returns whether the log contains an entry at this index that is longer than {@code bytes}; see
+   * {@link ReplicationSource#isLarger}.
+   */
   public boolean isLarger(long index, int bytes) {
     return index > log.base().index() && index <= log.lastIndex() && log.entryBytes(index) > bytes;
   }

@@ -103,7 +103,10 @@ final class ReplicationSender {
     }
   }
 
-  /** See {@link FollowerReplicator#roundTripNanos}. */
+  /**
+   * Returns the round-trip time of the last request that the follower answered, or null if it has
+   * not answered any request.
+   */
   @Nullable Long roundTripNanos() {
     return roundTripNanos;
   }
@@ -213,9 +216,9 @@ final class ReplicationSender {
    * <p>No such heartbeat is due while a request is in flight. It is delayed until the response
    * arrives, so that one heartbeat serves all reads that start in the meantime.
    *
-   * <p>No such heartbeat is due either while the follower is fetching the leader's data because it
-   * needs entries that the leader has deleted. That follower gets only the regular heartbeats,
-   * because each heartbeat can make it start another attempt to fetch the data.
+   * <p>No such heartbeat is due either while the follower needs entries that the leader has
+   * deleted. Each heartbeat to that follower is an {@code InstallState} request, which can make it
+   * start another attempt to fetch the leader's data. So it gets only the regular heartbeats.
    */
   private boolean isReadRoundDue() {
     return connection != null
@@ -310,8 +313,8 @@ final class ReplicationSender {
   }
 
   /**
-   * Closes the connection if a response is overdue, even while another thread waits to send. Does
-   * not block.
+   * Closes the connection if a response is overdue. Takes no lock and does not block, so it works
+   * even while another thread is blocked in a write to the connection.
    */
   void closeIfOverdue(LongPredicate isOverdue) {
     long oldestSent = pipeline.oldestSent();

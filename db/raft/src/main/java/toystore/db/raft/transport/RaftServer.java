@@ -177,8 +177,9 @@ public final class RaftServer implements Closeable {
         respond(peer, peer.receive());
       }
     } catch (IOException e) {
-      // This is normal for the connection of a LeaderFailureDetector. It never sends a greeting, so
-      // it always ends with this exception.
+      // This exception need not mean a fault. Each follower keeps a connection open to its leader
+      // only to notice when the leader's process ends (LeaderFailureDetector). That connection
+      // never sends a greeting, so it always ends here.
       LOG.log(Level.DEBUG, "a connection of another member has ended", e);
     } catch (UncheckedIOException e) {
       // The handler has already reported its failure. Close the connection, because later frames
