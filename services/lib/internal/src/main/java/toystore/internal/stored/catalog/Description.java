@@ -100,10 +100,11 @@ public record Description(
 
   /** Returns the smallest change that turns this description into the description {@code row}. */
   public Description changeTo(Description row) {
-    // The change must set "door" in three cases. First, the target has an explicit door for all
-    // tickets, and this description has no explicit value. In the other two cases, at least one
-    // description has an explicit value, and either hasDoor() or partOf differs. partOf matters
-    // because the default for "door" depends on it, while an explicit value does not.
+    // Without an explicit value for "door", a pool has a door unless it is a share. So the default
+    // changes with partOf, but an explicit value does not. If either description has an explicit
+    // value, the change must therefore set "door" whenever hasDoor() or partOf differs. It must
+    // also set "door" if this description has no explicit value, and the target has a door for all
+    // tickets.
     boolean setsDoor =
         (door == null && row.hasDoorForAll())
             || ((door != null || row.door != null)
