@@ -175,8 +175,9 @@ final class NodeFaults {
    * Removes all faults and refuses further actions. The faults are removed because a paused node
    * cannot be stopped in an orderly way.
    *
-   * <p>This method also interrupts the restarts that are in progress, and waits for them to end. A
-   * node that started later could keep running after the store has been stopped.
+   * <p>This method also interrupts the restarts that are in progress, and waits for them to end.
+   * Otherwise a restart could start its node after the store has been stopped, and that node would
+   * keep running.
    */
   void end() throws IOException, InterruptedException {
     List<Thread> restarts;

@@ -47,8 +47,9 @@ public final class Evaluation {
   private static final Duration VERIFY_TIMEOUT = Duration.ofSeconds(60);
 
   /**
-   * The number of rounds into which each measurement is split. Every second round runs the
-   * measurements in reverse. The number is even, so that as many rounds run forwards as in reverse.
+   * The number of rounds into which each measurement is split. Every second round takes the
+   * measurements in reverse order, so that a steady trend in the stores' speed affects all
+   * measurements equally. The number must therefore be even.
    */
   private static final int ROUNDS = 4;
 

@@ -19,11 +19,12 @@ final class LinkDirection {
   /**
    * Creates a direction with normal conditions.
    *
-   * @param withinGroup whether A and B are replicas of the same group. A cut can be set to delay
-   *     the bytes that it has held back even after it has ended ({@link
-   *     LinkConditions#cutWithExtraDelay}). Within a group, this extra delay is skipped. An
-   *     experiment can thus produce this case: a leader is cut off, becomes the leader again after
-   *     the cut, and only then receives the old messages from nodes outside its group
+   * <p>A cut holds bytes back, and can be set to deliver them only after an extra delay when it has
+   * ended ({@link LinkConditions#cutWithExtraDelay}). Between the replicas of one group, this extra
+   * delay is skipped, so that the group recovers at once. A leader that was cut off can then become
+   * the leader again before it receives the old messages from nodes outside its group.
+   *
+   * @param withinGroup whether A and B are replicas of the same group
    */
   LinkDirection(long seed, boolean withinGroup) {
     this.random = new Random(seed);

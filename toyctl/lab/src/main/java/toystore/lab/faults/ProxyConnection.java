@@ -164,7 +164,7 @@ final class ProxyConnection implements Runnable {
       reset();
       Thread.currentThread().interrupt();
     } finally {
-      // The reader thread may be blocked on a full queue. Clear the queue, so that this thread
+      // The reader thread may be blocked on a full queue. Clear the queue, so that the reader
       // continues, finds its socket closed, and ends.
       inFlight.clear();
     }

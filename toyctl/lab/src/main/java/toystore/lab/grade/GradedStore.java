@@ -30,8 +30,8 @@ import toystore.toyctl.cluster.ParallelTasks;
 
 /**
  * The store under test during one stage of {@code toyctl grade}. This class starts, kills and
- * restarts the store's nodes, and waits for the store to become ready. A store does not fail for
- * being slow, so the grader keeps retrying a failed check until the wait limit has passed.
+ * restarts the store's nodes, and waits for the store to become ready. Slowness alone must not make
+ * a store fail a stage, so the grader repeats a failed check until the wait limit has passed.
  *
  * @param waitLimit the wait limit (option {@code --wait}): the longest time to wait for one answer,
  *     or for the store to become ready

@@ -185,10 +185,10 @@ public final class Grader {
       findings.addAll(scripts.findings());
       files = scripts.comparison().orElse(null);
     }
-    // Decide whether clients were affected, which is the case if there is any finding so far. The
-    // exception is the finding that a node has exited, because clients need not notice that.
-    // Clients do not see differences between the replicas either, so those findings are added only
-    // afterwards.
+    // Decide whether the store's faults affected its clients. Each finding so far is about an
+    // answer to a client, except the finding that a node has exited, which clients need not notice.
+    // Clients cannot see differences between the replicas either, so the findings about such
+    // differences are added only after this decision.
     boolean hurtClients = !findings.stream().allMatch(each -> each.hasCause(UsualCause.NODE_ENDED));
     if (files != null) {
       findings.addAll(files.findings());

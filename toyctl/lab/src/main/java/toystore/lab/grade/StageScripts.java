@@ -114,9 +114,10 @@ final class StageScripts {
 
   /**
    * Makes a few purchases one after another and reads the orders back. This reveals the faults that
-   * occur even without kills or concurrent clients. This method does not buy the last product of
-   * the list, unless it is the only product. The stage {@link #api} needs a product that has not
-   * been bought yet.
+   * occur even without kills or concurrent clients.
+   *
+   * <p>If several products can be bought, this method does not buy the last one (see {@link
+   * #lastProduct}), because the stage {@link #api} needs a product that has not been bought yet.
    */
   private void buySequentially() throws InterruptedException {
     List<String> products = budget.products();
@@ -151,10 +152,11 @@ final class StageScripts {
   }
 
   /**
-   * Returns the last product in the list of those that can still be bought. The first purchases of
-   * a stage avoid this product, so its cached stock is still correct even if the store never
-   * invalidates its cache. That bug then fails only the stage {@code cache}, and not the other
-   * stages too.
+   * Returns the last of the products that can still be bought.
+   *
+   * <p>{@link #buySequentially} avoids this product. Its cached stock is therefore still correct,
+   * even in a store that never invalidates its cache. Such a store then fails only the stage {@code
+   * cache}, and not also the stages that read this product.
    */
   private String lastProduct() {
     return (budget.units() > 0 ? budget.products() : List.copyOf(stock.keySet())).getLast();
@@ -168,8 +170,9 @@ final class StageScripts {
     }
     // A refused purchase may wrongly have changed the stock, while the cache still shows the old
     // value. So make a valid purchase, which should invalidate the cache, and read the stock again.
-    // If the store shows a new value, repeat the read as one that the checker judges. If it still
-    // shows the old value, its cache is stale, and the stage "cache" tests for that.
+    // This read uses ANYTHING, so that the checker ignores it. If it shows the old value, the cache
+    // is stale, which only the stage "cache" should report. If it shows a new value, repeat the
+    // read with SUCCESS, so that the checker verifies that value.
     for (Buy buy : budget.take(1, List.of(product))) {
       ask(buy, SUCCESS);
       if (ask(new ReadProduct(product), ANYTHING).reply() instanceof ShopReply.InStock shown

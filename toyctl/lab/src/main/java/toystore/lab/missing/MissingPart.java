@@ -43,9 +43,9 @@ public enum MissingPart {
       "the same key was answered with order \\d+ and with order \\d+",
       new Method("toystore.order.log.table.UnwrittenOrders", "byOrderId", Result.NULL),
       new Method("toystore.db.storage.IdIndex", "mayContain", Result.FALSE),
-      // Also disable the check that a search for an order's id finds that same order. The node runs
-      // this check in the background. The check would fail for the duplicate order, and would halt
-      // the node.
+      // A node checks in the background that a lookup of each order's id returns that same order.
+      // Disable this check too. A duplicate order has the id of an earlier order, so the check
+      // would fail and halt the node.
       new Method("toystore.db.storage.IdIndex", "isFirstMatch", Result.TRUE)),
 
   LEASE(

@@ -53,8 +53,9 @@ public record RecordComparison(
   }
 
   /**
-   * Returns the finding without its suspected cause if that cause is faulty replication, but this
-   * comparison shows that all replicas have all orders. Returns any other finding unchanged.
+   * Removes a suspected cause that this comparison disproves. If the finding blames faulty
+   * replication although all replicas have all orders, returns the finding without a cause. Returns
+   * any other finding unchanged.
    */
   public GradeFinding review(GradeFinding finding) {
     return agrees() && Stream.of(NOT_COPIED, NEVER_COPIED, NO_CATCH_UP).anyMatch(finding::hasCause)

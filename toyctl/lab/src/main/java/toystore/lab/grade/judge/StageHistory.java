@@ -151,10 +151,16 @@ public record StageHistory(List<StageEvent> events) {
   }
 
   /**
-   * Returns the likely cause why a replica lacks the order that a purchase placed. If the replica
-   * was down when the purchase began, it has failed to catch up. Otherwise the cause is unknown if
-   * any node was killed during the purchase, or if this replica was killed afterwards. In those two
-   * cases, the replica may either have lost the order or never have received it.
+   * Returns the likely cause why a replica lacks the order that a purchase placed. The first case
+   * that applies decides:
+   *
+   * <ol>
+   *   <li>The replica was down when the purchase began. It has then failed to catch up.
+   *   <li>Any node was killed during the purchase, or this replica was killed afterwards. The cause
+   *       is then unknown, because the replica may either have lost the order or never have
+   *       received it.
+   *   <li>No kill interfered. The order was then never copied to the replica.
+   * </ol>
    */
   UsualCause whyMissing(Call sale, String replica) {
     List<Kill> own = all(Kill.class).filter(kill -> kill.node().equals(replica)).toList();

@@ -57,10 +57,13 @@ public record SurvivorReads(StageHistory history, List<Sale> sales, List<String>
    * One successful request before the query and one after it must show that they were available.
    *
    * <p>A successful purchase always shows this, because a cache cannot answer a purchase. A
-   * successful query of an older order might instead come from a cache in the front end. So that
-   * query is evidence only if the grader also read this sale's order before the kill. In that case,
-   * a cache that still had the older order would also have this newer one, and the query for it
-   * would not have failed.
+   * successful query of an older order usually does not, because a cache in the front end might
+   * have answered it.
+   *
+   * <p>The exception is the case in which the grader has read this sale's order before the kill. A
+   * cache that still had the older order would then have this newer order too, and the query for
+   * the newer order would have succeeded. That query failed, so a replica must have returned the
+   * older order.
    */
   private Optional<GradeFinding> missing(Sale sale) {
     Stream<Call> earlier =
