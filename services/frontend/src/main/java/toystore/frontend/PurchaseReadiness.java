@@ -19,11 +19,11 @@ final class PurchaseReadiness implements AutoCloseable {
 
   /**
    * The shortest time between two probes of the order leader. Checks run every 500 ms, so only
-   * every second check probes that leader. This keeps an idle front end quiet, because the probes
-   * are its only traffic with that leader.
+   * every second check probes that leader. The limit reduces the traffic of an idle front end,
+   * which sends that leader nothing but these probes.
    *
-   * <p>Probes of the catalog need no such limit. They are skipped if the catalog has just answered
-   * another call, and the cache regularly calls it to renew its lease.
+   * <p>Probes of the catalog need no such limit. A probe is skipped if the catalog has just
+   * answered another call, and the product cache makes such calls regularly to renew its lease.
    */
   private static final Duration ORDERS_INTERVAL = Duration.ofMillis(750);
 

@@ -30,10 +30,10 @@ final class RehearsalWatch {
   static final Duration INTERVAL = Duration.ofMillis(100);
 
   /**
-   * The threshold at which the machine is too slow for a rehearsal. {@link Patience} adds extra
-   * time to timeouts on an overloaded machine, and the machine counts as too slow when this extra
-   * time reaches the threshold. That takes eight runnable threads per core, or several long delays
-   * of threads or responses. A rehearsal alone causes neither.
+   * The amount of extra timeout from which the machine counts as too slow for a rehearsal. {@link
+   * Patience} lengthens timeouts on an overloaded machine, so this extra time is a measure of the
+   * overload. It reaches this threshold at eight runnable threads per core, or after several long
+   * delays of threads or responses. A rehearsal alone causes neither.
    */
   static final Duration SLOW = Duration.ofMillis(1_200);
 

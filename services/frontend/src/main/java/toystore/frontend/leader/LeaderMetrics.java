@@ -27,8 +27,9 @@ public final class LeaderMetrics implements LeaderObserver {
   private boolean knownBefore;
 
   /**
-   * Whether a leader has already answered a purchase. The wait for the first leader does not count
-   * as a failover. {@link LeaderClient} never calls this class from two threads at the same time.
+   * Whether any leader has already answered a purchase. The wait for the first leader does not
+   * count as a failover. The field needs no lock, because {@link LeaderClient} never calls this
+   * class from two threads at the same time.
    */
   private boolean reachedBefore;
 

@@ -211,8 +211,9 @@ public final class OrderReader implements AutoCloseable {
   private NodeReply attempt(String replica, CallRequest<?, ?> read, Deadline deadline)
       throws IOException, InterruptedException {
     Duration timeout = caller.patience().stretch(ATTEMPT_TIMEOUT);
-    // An attempt counts as slow if it takes half of the timeout or more. Measuring the elapsed time
-    // also detects a timeout, which the NodeCaller signals with its own timer and exception.
+    // An attempt counts as slow if it takes half of the timeout or more. That includes an attempt
+    // that times out, so the code below need not recognise the exception with which the NodeCaller
+    // reports a timeout.
     Deadline slow = Deadline.in(timeout.dividedBy(2));
     try {
       NodeReply reply =

@@ -16,12 +16,13 @@ import toystore.protocol.api.Restore;
  */
 public final class RestoreReader {
   /**
-   * How long the list is cached. The cached list is never missing a restore, because a restore
-   * stops, rewrites and restarts the order replicas, which takes longer than this.
+   * How long the list is cached. A restore stops, rewrites and restarts the order replicas, which
+   * takes longer than this. So a list from before a restore has always expired by the time the
+   * restored store answers.
    *
-   * <p>An operator can accept a data loss while the store runs, so a client that reads orders can
-   * learn of the loss up to this much later. The delay is harmless, because the client then goes
-   * back to the first order number that the loss affects, and reads again from there.
+   * <p>An operator can accept a data loss while the store runs. The cache then delays the news of
+   * that loss by up to this time. The delay is harmless: once a client that reads orders learns of
+   * the loss, it reads again from the first order number that the loss affects.
    */
   private static final Duration CACHE_TIME = Duration.ofMillis(500);
 

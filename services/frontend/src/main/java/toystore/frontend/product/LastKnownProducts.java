@@ -30,7 +30,10 @@ import toystore.settings.CacheSettings;
  * catalog counts as up again when the lease is valid again or the catalog answers a query.
  */
 public final class LastKnownProducts {
-  /** A state of a product. The state was current at the ticker time {@code nanos} or later. */
+  /**
+   * A state of a product. {@code nanos} is a lower bound for the last time at which this state was
+   * current, on the clock of the ticker.
+   */
   private record Known(ShortProduct.Versioned product, long nanos) {}
 
   /** A state of a product, and how long ago this state was last known to be current. */
@@ -58,8 +61,8 @@ public final class LastKnownProducts {
   }
 
   /**
-   * Remembers a state of a product. The state was current at the ticker time {@code sinceNanos} or
-   * later.
+   * Remembers the state of a product that a query has returned. {@code sinceNanos} is the ticker
+   * time at which the query began, so the state was current at some instant since then.
    */
   void record(ShortProduct.Versioned product, long sinceNanos) {
     products
@@ -111,7 +114,7 @@ public final class LastKnownProducts {
     return null;
   }
 
-  /** The number of products with a known state. */
+  /** Returns the number of products with a known state. */
   long size() {
     return products.estimatedSize();
   }

@@ -109,9 +109,9 @@ final class ClusterChanges {
     if (now.equals(before == null ? "" : before)) {
       return;
     }
-    // Keep the times of a group's changes ascending, because clients sort changes by time. A
-    // "no-leader" change gets its time only when this front end notices it. So the next leader can
-    // report that it took office before that time.
+    // Keep the times of a group's changes ascending, because clients sort changes by time. The time
+    // of a "no-leader" change is when this front end noticed it, and the next leader may report an
+    // earlier time for taking office. In that case, use the time of the current state instead.
     long reportedMs =
         leader == null ? firstAnswerMs(state, group.group()) : leaderSinceMs(state, leader);
     long lastMs = leaderChangesMs.getOrDefault(group.group(), Long.MIN_VALUE);

@@ -25,8 +25,8 @@ final class EventQueue implements AutoCloseable {
   }
 
   /**
-   * {@link #gather} stops waiting when the queue contains more than {@code maxBytes} divided by
-   * this number.
+   * The divisor for the queue size that ends the wait in {@link #gather}. The wait ends as soon as
+   * the queue contains more than a quarter of {@code maxBytes}.
    */
   private static final int GATHERED_PART = 4;
 

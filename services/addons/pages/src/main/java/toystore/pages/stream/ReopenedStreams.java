@@ -18,7 +18,7 @@ import toystore.node.http.NodeRoutes;
  * any status other than 200 (WHATWG HTML §9.2.2).
  *
  * <p>This applies only to the paths below {@code /streams/}. {@code GET /streams} itself returns
- * the real status, because the store's own web pages handle it.
+ * the real status, because it serves the store's own web pages, which can handle an error status.
  */
 public final class ReopenedStreams implements NodeRoutes.ErrorAnswer {
   private static final HeaderName SITE = HeaderNames.create("Sec-Fetch-Site");

@@ -367,7 +367,8 @@ public final class ApiHttpClient implements AutoCloseable {
         client.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray());
     inProgress.add(sent);
     if (isClosed()) {
-      // close() may have looked for requests just before this one was added.
+      // If close() ran just before this request was added to inProgress, it has not cancelled the
+      // request.
       sent.cancel(true);
     }
     return sent;
