@@ -192,9 +192,9 @@ public final class BackupCheck {
 
   /**
    * Describes the stock that a product should have after a restore. A restore ends all
-   * reservations. The released units first pay off the product's shortfall: units that an earlier
-   * restore had to add to the stock to cover the sales. The remaining released units are on hand
-   * again.
+   * reservations, which frees their units. If the product has a shortfall (buyers have more units
+   * than were really stocked), the freed units first cover it, and are deducted from the stocked
+   * quantity. The remaining freed units are on hand again.
    */
   private static String afterRestore(Stock product) {
     long paid = Math.min(product.reservedUnits(), requireNonNullElse(product.shortfall(), 0L));

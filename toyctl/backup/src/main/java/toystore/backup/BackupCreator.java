@@ -248,11 +248,12 @@ public final class BackupCreator {
    * Returns the stock as it is after exactly the orders and journal records of the backup. The
    * ordered units of a product come from the orders, and those of a pool come from the journal.
    *
-   * @param orderedUnits the ordered quantity of each product in these orders
-   * @param ahead whether {@code stock} may be newer than the backup's last journal record. In the
-   *     meantime, buyers may have returned units, and staff may have removed them from the stock.
-   *     The backup then has more sold units than {@code stock} has stocked units. If {@code ahead}
-   *     is true, the result shows the excess as a shortfall. If it is false, an excess is an error
+   * @param orderedUnits the ordered quantity of each product in the backup's orders
+   * @param ahead whether {@code stock} may be newer than the backup's last journal record. After
+   *     that record, buyers may have returned units, and staff may have removed them from the
+   *     stock. The backup still counts these units as sold, so its sold quantity can exceed the
+   *     stocked quantity in {@code stock}. If {@code ahead} is true, the result shows the excess as
+   *     a shortfall. If it is false, an excess is an error
    */
   static List<Stock> afterOrders(
       List<Stock> stock,

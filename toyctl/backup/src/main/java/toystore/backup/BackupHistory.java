@@ -96,9 +96,11 @@ public final class BackupHistory {
   }
 
   /**
-   * Returns the running hashes of selected orders of the backup: for each head in {@code others},
-   * the hash of the backup's order that has the same number as the head's last order. So the result
-   * contains a head's own order hash only if the backup contains all orders up to that head.
+   * Returns running hashes from the backup, for a comparison with other restore points. Each
+   * element of {@code others} is the head of a restore point: its number of orders, and the hash of
+   * its last order. For each head, the result has the hash of the backup's order with that same
+   * last number. So the result contains a head's hash only if the backup contains all orders of
+   * that restore point.
    */
   private static Set<String> orderHashes(BackupFiles backup, List<OrderHead> others)
       throws IOException {

@@ -32,9 +32,9 @@ public final class BackupMarks {
   private BackupMarks() {}
 
   /**
-   * Marks a new backup as unconfirmed: a majority of the order replicas is known to have its orders
-   * and records only up to this index of the Raft log. The mark is written while the backup is
-   * still incomplete, so the backup never becomes visible without it.
+   * Marks a new backup as unconfirmed. The mark says that only the orders and records up to this
+   * index of the Raft log are known to be on a majority of the order replicas. It is written while
+   * the backup is still incomplete, so the backup never becomes visible without it.
    *
    * @param index {@link Long#MAX_VALUE} if all orders and records are confirmed, in which case no
    *     mark is written
@@ -69,10 +69,11 @@ public final class BackupMarks {
   }
 
   /**
-   * Returns the beginning of the name of a restore point's "unconfirmed" mark. The name identifies
-   * the increment by its time, not by its number. The mark is written before the increment, and if
-   * writing the increment fails, the next increment gets the same number. The old mark must not
-   * apply to that next increment.
+   * Returns the beginning of the file name of a restore point's "unconfirmed" mark. The file name
+   * contains the time of the restore point's increment instead of its number, because a number can
+   * be used twice. The mark is written before the increment, and if writing the increment fails,
+   * the next increment gets the same number. The leftover mark must not apply to that next
+   * increment.
    */
   private static String prefix(RestorePoint restorePoint) {
     return UNCONFIRMED + (restorePoint.increment() == 0 ? 0 : restorePoint.state().timeMs()) + "-";

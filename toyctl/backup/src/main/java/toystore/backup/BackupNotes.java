@@ -200,9 +200,9 @@ public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
   }
 
   /**
-   * Returns the heads (last order and last journal record) of the restore points whose missing
-   * sales were already reported to the operator. If this store was restored from an earlier restore
-   * point, it lacks the sales of the later ones, and the restore command has listed these sales.
+   * Returns the restore points whose sales this store has dropped on purpose. A restore to an
+   * earlier restore point drops the sales of the later ones, and lists these sales for the
+   * operator. Each restore point is identified by its head: its last order and last journal record.
    */
   public List<OrderHead> listed() {
     try {
@@ -244,10 +244,12 @@ public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
   }
 
   /**
-   * Returns the running hashes of all lost orders and journal records that were already listed for
-   * the operator. A comparison with the backups does not warn about these rows again. All hashes
-   * are kept, not only the last one, because a backup in another target can end at any of these
-   * rows.
+   * Returns the running hashes of the orders and journal records that the store has lost, and that
+   * were already listed for the operator. A comparison of the store with its backups does not warn
+   * about them again.
+   *
+   * <p>The last lost hash alone would not be enough. A backup in another target may contain only
+   * the first few lost orders and records, and must cause no warning either.
    */
   public Set<String> knownRows() {
     try {

@@ -42,10 +42,11 @@ import toystore.toyctl.cluster.process.NodeProcess;
  * H2 file.
  *
  * <p>Each host restores its own replicas, and all replicas of a group must end up with the same
- * data. So a restore never reads the clock. The two values that depend on the time are set when the
- * restored store first runs. The order leader's first journal record gives the time of the restore.
- * The first entry of the catalog's Raft log raises the versions of all products to a number derived
- * from its timestamp, so that no version from before the restore is used again.
+ * data. So a restore never reads the clock. Two values do depend on the time, and they are set
+ * later, when the restored store first runs. One is the time of the restore, which the order leader
+ * writes into its first journal record. The other is the new version number of the products. The
+ * catalog derives it from the timestamp of its first Raft log entry, so that no product gets a
+ * version number that was already used before the restore.
  *
  * <p>A restore also expires the checkouts that were reserved. It adds a journal record that closes
  * all earlier checkouts for good, so that a late confirm cannot revive an expired checkout.

@@ -137,8 +137,11 @@ public final class BackupSettings {
 
   /**
    * Returns whether a node of the backup's store had the same host and port as a node in {@code
-   * config}. Hashes alone cannot tell a store from a second store that runs on a copy of its data
-   * directory, because both have the same history. Their addresses can, because the second store
+   * config}. A backup counts as evidence that the running store has lost sales only if this is
+   * true.
+   *
+   * <p>The check rules out the backup of a second store that was started on a copy of the data
+   * directory. Both stores have the same hashes up to the time of the copy. But the second store
    * needs other hosts or ports to run beside the first.
    */
   static boolean sharesAddress(BackupFiles backup, StoreConfig config) {

@@ -127,8 +127,8 @@ public final class BackupUpdater implements Closeable {
   /**
    * The state in which the updater adds increments to a backup.
    *
-   * @param seen the names of the entries in the target when this backup was chosen. If they change,
-   *     the updater looks for a newer backup
+   * @param seen the names of the files and directories in the target when this backup was chosen.
+   *     If they change, the updater looks for a newer backup
    * @param last the restore point after which the next increment is added
    */
   private record Following(

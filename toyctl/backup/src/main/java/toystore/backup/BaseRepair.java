@@ -31,8 +31,9 @@ final class BaseRepair implements IncrementFile.Sink {
 
   /**
    * Returns a substitute for a backup whose manifest cannot be read. The substitute's manifest is
-   * derived from the backup's first increment, and treats all files of the full backup as damaged.
-   * Returns null if the first increment cannot be read.
+   * derived from the backup's first increment. The other files of the full backup count as damaged,
+   * so a repair must take the orders and journal records from other backups. Returns null if the
+   * first increment cannot be read.
    *
    * @param other another backup in the same directory, which provides the name of the store
    */

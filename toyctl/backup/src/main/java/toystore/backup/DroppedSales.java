@@ -98,10 +98,12 @@ public record DroppedSales(
    * @param lost the lost rows, but only those that a majority of the replicas is known to have had
    * @param sameStore whether the store's journal and the restore point's journal have the same
    *     first record
-   * @param histories the running hashes by which the restore point's history can be recognised:
-   *     that of its last {@code Begun} or {@code Restored} record (a start or a restore), and those
-   *     of the {@code WentBack} records (rollbacks) after it. They are compared with the store's
-   *     hash in {@link WentBack.State}
+   * @param histories the possible ids of the restore point's history. The id of a history is the
+   *     running hash of the journal record that began it. The set has the hash of the restore
+   *     point's last {@code Begun} or {@code Restored} record (a first start or a restore), and the
+   *     hashes of the {@code WentBack} records (rollbacks) after it. The restore point belongs to
+   *     the store's current history if the set contains the id in the store's {@link
+   *     WentBack.State}
    */
   record Evidence(DroppedSales lost, boolean sameStore, Set<String> histories) {}
 
@@ -210,9 +212,9 @@ public record DroppedSales(
     }
 
     /**
-     * Reads a full backup without its increments. It reads the journal even if no row of this
-     * backup is lost. The journal shows how each order was paid, which is needed to describe a lost
-     * refund in a later increment.
+     * Reads a full backup without its increments. It reads the journal even if no row of this full
+     * backup is lost, because the journal shows how each order was paid. A later increment may have
+     * a lost refund of such an order, and the refund's line in the list needs that way of payment.
      */
     private void readBase(BackupFiles base) {
       OrderHead head = base.manifest().head();

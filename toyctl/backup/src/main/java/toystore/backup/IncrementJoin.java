@@ -36,10 +36,10 @@ import toystore.toyctl.cluster.RowProgress;
  * symbolic links. The same restore point always produces the same rows.
  *
  * <p>{@link #intoBase} copies the temporary result into a new permanent backup with files of the
- * usual size. While it does so, the continuous backup keeps adding increments to the old backup.
- * When the continuous backup switches to the new backup, it copies the rows of these last
- * increments again, into the first increment of the new backup. So neither backup depends on the
- * other, and either can be deleted.
+ * usual size. Meanwhile, the continuous backup keeps adding increments to the old backup, and the
+ * new backup lacks their rows. When the continuous backup switches to the new backup, it reads
+ * these rows from the store again, and writes them into the new backup's first increment. So
+ * neither backup depends on the other, and either can be deleted.
  */
 final class IncrementJoin implements IncrementFile.Sink {
   private final Map<String, Stock> products = new LinkedHashMap<>();

@@ -48,10 +48,11 @@ record IncrementWriter(
     RestorePointReader.Found now = store.read(last.mark());
     boolean confirmed = store.majority().confirms(now.head());
     CatalogEdits edits = now.edits();
-    // edits.whole() means that the catalog has sent all products, because the last increment came
-    // from a different catalog process. Every restore, recovery and heal starts a new catalog
-    // process, so check here that the store still has the backup's history. A change of the
-    // settings also starts a new process, so the header below saves the settings in this case too.
+    // edits.whole() means that the catalog has sent all products instead of only the edited ones.
+    // It does so if it has restarted, or has another leader, since the last increment. Every
+    // restore, recovery and heal restarts the catalog, so check here that the store still has the
+    // backup's history. Changing the settings also needs a restart, so in this case the header
+    // below saves the settings too.
     if (edits.whole() && !store.continues(last)) {
       throw new OtherHistoryException(last);
     }

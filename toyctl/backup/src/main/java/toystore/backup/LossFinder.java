@@ -19,8 +19,8 @@ import toystore.toyctl.cluster.nodes.NodeClient;
  *
  * <p>An accepted loss is recorded as an empty file {@code dropped/N} in the backup, where N is the
  * number of the backup's last increment. So all hosts see the acceptance, and it survives the loss
- * of the data directory. If the backup later gets more increments, because its store runs again,
- * the file does not match and the loss is reported again.
+ * of the data directory. If an old host comes back and adds more increments to that backup, N is
+ * not the last number any more, and the loss is reported again.
  *
  * @param progress called often while rows are compared with a running store
  */

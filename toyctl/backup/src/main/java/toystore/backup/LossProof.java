@@ -105,10 +105,11 @@ public final class LossProof {
       // backup was made from this data directory on this host.
       return BackupMarks.hasOrigin(directory, end.backup(), notes.data());
     }
-    // The store has had a restore or another rescue since the restore point was made, and that
-    // rescue may already have reported the lost sales to the operator. The notes on this host
-    // record only the sales that this host's own restore reported. So the loss is proven only if
-    // that restore is the only rescue since the restore point.
+    // The store has had at least one rescue since the restore point was made. If a rescue has
+    // already listed the missing sales for the operator, they prove no new loss. evidence() leaves
+    // out the sales that the restore on this host has listed, but this host cannot know what any
+    // other rescue has listed. So the loss is proven only if this host's restore is the only rescue
+    // since the restore point.
     //
     // The restore point must also be older than that restore. Otherwise this store could be a
     // trial, and the restore point could contain sales that the original store has made since. The

@@ -148,9 +148,9 @@ final class PointInTimeCut {
   }
 
   /**
-   * Returns the products as they were at {@code cutMs}. Each product comes from the restore point
-   * that has its state at that time. Its stocked units are then corrected, so that they include
-   * only the automatic refills before the cut.
+   * Returns the products as they were at {@code cutMs}. A product that was edited after the cut
+   * comes from the earlier restore point, and every other product from the later one. Its stocked
+   * quantity is then corrected, so that it includes exactly the automatic refills before the cut.
    *
    * @param kept how many of the changes of products lie before the cut
    */

@@ -12,8 +12,8 @@ import toystore.internal.stored.backup.BackupManifest;
  * first increments.
  *
  * @param increment the number of the last of these increments, or 0 for the full backup alone
- * @param mark the catalog's count of edits at this restore point. The next increment asks the
- *     catalog for the edits after this mark
+ * @param mark the catalog's count of product edits at this restore point. To write the next
+ *     increment, the continuous backup asks the catalog for the edits after this count
  */
 public record RestorePoint(
     BackupFiles backup, long increment, State state, CatalogEdits.Mark mark) {

@@ -117,9 +117,9 @@ public record RestorePointChoice(BackupDirectory directory) {
       directory
           .warnings()
           .accept(doing + " this store's last backup; a restore would stop, because " + e.why());
-      // The noted name has the form BACKUP+N if this store was restored from that restore point. In
-      // that case use exactly that restore point, because the backup's later increments contain
-      // changes that the restore has dropped. If the name is that of a plain backup, use the
+      // The name in this host's notes has the form BACKUP+N if this store was restored from that
+      // restore point. In that case use exactly that restore point, because the backup's later
+      // increments contain changes that the restore has dropped. If the name has no "+N", use the
       // backup's newest restore point.
       return choose(own, WITH_INCREMENT.matcher(own).matches() ? null : Long.MAX_VALUE, all -> all)
           .files();
@@ -204,11 +204,10 @@ public record RestorePointChoice(BackupDirectory directory) {
     for (RestorePoint end : others) {
       Increments.GapException gap = gaps.get(end.backup());
       // Fail if a gap (a missing or damaged increment) may hide changes that the chosen restore
-      // point lacks. That is the case for a gap in the chosen backup or in a later one. A gap in an
-      // older backup is harmless if the continuous backup has switched to the chosen backup, which
-      // then contains the same changes. But if the chosen backup has no increments, the continuous
-      // backup may still have been writing to the backup just before it. A gap in that backup is
-      // then an error too.
+      // point lacks. A gap in the chosen backup or in a later backup always may. A gap in an older
+      // backup is harmless once the continuous backup has switched to the chosen backup, because it
+      // has then copied the same changes there. If the chosen backup has no increments, that switch
+      // may not have happened yet. A gap in the backup just before it is then an error too.
       if (gap != null
           && backups.indexOf(end.backup())
               >= backups.indexOf(newest.backup()) - (newest.increment() == 0 ? 1 : 0)) {

@@ -27,10 +27,10 @@ public record SalesStop(StoreConfig config, NodeClient client, Duration timeout)
   }
 
   /**
-   * Accepts the loss, so that the store sells again. The store gives the order numbers from {@code
-   * firstOrder} on to new orders, so such a number can also mean a lost order. Each request that
-   * changes an order with such a number must then include the order's proof, which tells the two
-   * orders apart.
+   * Accepts the loss, so that the store sells again. The store then reuses the order numbers from
+   * {@code firstOrder} on, so one number can refer to both a lost order and a new order. To tell
+   * the two apart, each request that changes an order with such a number must include the order's
+   * proof.
    */
   public void accept(long firstOrder) throws IOException, InterruptedException {
     report(new WentBack.Report("", new WentBack(firstOrder, true)));

@@ -98,9 +98,9 @@ final class TicketHistory implements Closeable {
     Other other = others.getLast();
     if (kept.hasRecord(record.number(), record.hash())) {
       other.sharedRecords = record.number() + 1;
-      // If both histories have this journal record, they also have the same orders up to it. That
-      // does not hold for a record that a restore has added, because such a record can be identical
-      // in histories with different orders.
+      // If both histories have this journal record, they also share all orders that were placed up
+      // to this record. A record that a restore has added is an exception, because it can be
+      // identical in histories with different orders.
       other.sharedOrders = record.entry().fromRestore() ? other.sharedOrders : record.ordersAfter();
     } else if (record.entry() instanceof TicketEntry entry
         && entry.order() < restored.manifest().orders().count()) {

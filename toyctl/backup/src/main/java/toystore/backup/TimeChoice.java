@@ -56,8 +56,9 @@ record TimeChoice(BackupDirectory directory, List<BackupFiles> backups, long unt
   }
 
   /**
-   * Returns the restore point of the backup's next increment. If there is no further increment,
-   * returns that of the store's first full backup after {@code untilMs}, or null.
+   * Returns the restore point that follows the given one, which is the next increment of the same
+   * backup. If that backup has no further increment, returns the store's first full backup after
+   * {@code untilMs}, or null if there is none.
    */
   private @Nullable RestorePoint next(RestorePoint restorePoint) throws IOException {
     Increments increments = new Increments(directory, restorePoint.backup());

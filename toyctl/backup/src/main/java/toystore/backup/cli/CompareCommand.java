@@ -50,9 +50,10 @@ public final class CompareCommand extends ToyctlCommand {
       return code;
     } catch (IOException | ToyctlException e) {
       // The backups could not be compared. Even with --accept, keep the saved warning about the
-      // lost sales, because the target may be unreachable only for a while. The command cannot tell
-      // that from a bucket that was deleted, or whose credentials were revoked. So tell the user
-      // how to remove the warning by hand.
+      // lost sales, because the target may be unreachable only for a while. But the target may also
+      // be gone for good, for example if the bucket was deleted or its credentials were revoked.
+      // The command cannot distinguish the two cases, so it tells the user how to remove the
+      // warning by hand.
       if (accept && noted != null) {
         output.warn(
             "the warning stays; if you have given up the target of its backups, delete "

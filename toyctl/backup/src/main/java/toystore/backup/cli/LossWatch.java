@@ -215,10 +215,9 @@ public record LossWatch(CommandContext context, BackupDirectory directory, boole
   }
 
   /**
-   * Lists the sales that these restore points have and the store lacks. The result is empty if
-   * nothing new is missing: each missing row is either a sale that was already listed for the
-   * operator, or an internal journal record. In that case, the loss of these restore points counts
-   * as known.
+   * Lists the sales that these restore points have and the store lacks. The result is empty if each
+   * missing order or journal record was already listed for the operator, or is only an internal
+   * record of the store. The loss of these restore points then counts as known.
    */
   public Found list(List<RestorePoint> ends) throws IOException, InterruptedException {
     Set<String> known = ends.isEmpty() ? Set.of() : notes().knownRows();

@@ -129,10 +129,11 @@ public final class RestoreCommand extends ToyctlCommand {
               + (lastSale == null ? "" : " after " + TimeText.format(lastSale, config.zoneId()))
               + "; compare later payments with the orders");
       listDroppedSales(new LossList(context, dropped), ends, backups, data, config.zoneId());
-      // Write the note of the restore only after the list of dropped sales is saved. Once this note
-      // exists, a comparison with the backups treats each missing sale that is not on that list as
-      // a loss, and stops the store's sales. If the note came first and the restore were killed in
-      // between, the sales that it dropped on purpose would stop the store.
+      // Record on this host that the restore has happened, but only after the list of dropped sales
+      // is saved. Once the restore is recorded, a comparison with the backups treats each missing
+      // sale that is not on that list as a loss, and stops the store's sales. With the steps
+      // reversed, a kill between them would leave no list, and the sales that were dropped on
+      // purpose would stop the store.
       BackupCommand.notes(context).note(new BackupNotes.Restored(begunMs, files.manifest().head()));
       List<String> hosts = BackupSettings.hosts(config);
       if (hosts.size() > 1 && !ends.isEmpty() && context.configFile() == null) {

@@ -90,10 +90,10 @@ public record RestoreReport(
   }
 
   /**
-   * Returns the names of the tokens that will be valid. These are the tokens of the journal, or
-   * those of this host's file of tokens if the journal has none yet. The changes in that file which
-   * the journal lacks are applied too, because the front ends of this host will send them to the
-   * order replicas.
+   * Returns the names of the access tokens that will be valid. It starts with the tokens in the
+   * journal, or with those in this host's token file if the journal has no tokens yet. The token
+   * file also records creations and revocations of tokens. Those that the journal lacks are applied
+   * too, because the front ends of this host will send them to the order replicas.
    */
   private static List<String> tokens(RestoreEffects effects, StoreConfig config)
       throws IOException {

@@ -43,9 +43,9 @@ import toystore.toyctl.cluster.process.NodeProcess;
  * <p>Step 2: The order replica applies its whole Raft log, because it cannot know which entries
  * were committed. It then adds the same journal records as a restore does.
  *
- * <p>Step 3: The catalog applies its whole Raft log. That log may end earlier or later than the log
- * of the orders. So the catalog keeps only its stocked quantities, and takes the sold and reserved
- * units from the order replica.
+ * <p>Step 3: The catalog applies its whole Raft log. That log may include fewer or more sales than
+ * the order replica has. So the catalog keeps only its stocked quantities, and takes the sold and
+ * reserved units from the order replica.
  *
  * <p>Step 4: Each replica begins an empty Raft log as the only member of a new group. The file
  * {@code nodes.json} lists the other nodes as <i>lost</i>, which means that they were removed from

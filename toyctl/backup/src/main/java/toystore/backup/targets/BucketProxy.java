@@ -110,8 +110,8 @@ final class BucketProxy implements ExecutionInterceptor {
       // The JDK calls this method when the proxy demands a password, so the call can mean that the
       // proxy has refused the login. Without HTTPS, the request already contained the password, so
       // every call means a refusal. With HTTPS, the first call for a request is normal, and a
-      // second call means a refusal. StallGuard runs each request in a new thread, so a second call
-      // can be recognised by its thread.
+      // second call means a refusal. Each request runs in a new thread (see StallGuard), so a call
+      // from the same thread as the previous call is such a second call.
       if (!encrypted || login.length < 2 || Thread.currentThread().equals(asker)) {
         refused.add(address());
       }

@@ -269,9 +269,9 @@ public final class BucketTarget implements BackupTarget {
       if (e.statusCode() >= 500 || e.isThrottlingException()) {
         throw e;
       }
-      // Treat the object as missing. If the request failed for another reason, the upload that
-      // follows fails too. Its response explains the reason, which the response to a HEAD request
-      // does not.
+      // Treat the object as missing. If the HEAD request has failed for another reason, the upload
+      // that follows fails too. That gives a better error, because the response to an upload states
+      // the reason, and the response to a HEAD request does not.
       return false;
     }
   }

@@ -75,7 +75,7 @@ public record FolderTarget(Path root) implements BackupTarget {
   /**
    * Gives the temporary file {@code draft} its final name, and fails if that name is taken. It uses
    * a hard link, because creating a link never replaces an existing file. On a file system without
-   * hard links, it renames the file instead. It holds a file lock meanwhile, because a rename could
+   * hard links, it renames the file instead. It holds a file lock during the rename, which could
    * otherwise replace a file that another process has just added.
    */
   private static void linkOrRename(Path draft, Path file) throws IOException {
