@@ -25,10 +25,10 @@ import toystore.internal.stored.catalog.Stock;
 /** Reads the products of a backup for a catalog that is being restored. */
 public final class CatalogBackup implements OtherCatalogs {
   /**
-   * The number that a restore adds to the version of each product. Clients rely on each version
-   * standing for exactly one state of the product, with its price and quantity. After the backup
-   * was made, the store went on to higher versions, which clients may have seen. The restored store
-   * skips those versions, so that it does not reuse them for different states.
+   * The number that a restore adds to the version of each product. Each version must stand for
+   * exactly one state of the product, with its price and quantity. After the backup was made, the
+   * store went on to higher versions, which clients may have seen. The restored store skips those
+   * versions, so that it does not reuse them for different states.
    *
    * <p>The first command after the restore raises the versions a second time, to a number that
    * comes from the wall clock ({@link CatalogStateMachine#isJustRestored}). This constant ensures
