@@ -150,9 +150,10 @@ final class EntryAppender extends GrpcLogAppender {
    * Creates the next request for the follower, or returns null if there is nothing useful to send.
    *
    * <p>When the commit index has advanced, Ratis sends heartbeats without pause until the follower
-   * has the new index. These heartbeats are useless while a request with entries is in flight:
-   * Ratis then omits their previous entry, without which the follower cannot advance its commit
-   * index. During that time, this method allows only the heartbeats that are due anyway.
+   * has the new index. These heartbeats are useless while a request with entries is in flight.
+   * Ratis then sends them without the field {@code previousLog} (Raft's prevLogIndex and
+   * prevLogTerm), and the follower cannot advance its commit index without that field. During that
+   * time, this method allows only the heartbeats that are due anyway.
    */
   @Override
   public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)

@@ -128,13 +128,13 @@ final class EntryReceiver implements InvocationHandler {
   }
 
   /**
-   * Lowers the commit index of a request whose field {@code previousLog} is absent, so that the
-   * follower can commit only the entries in that request.
+   * Lowers the commit index of a request whose field {@code previousLog} (Raft's prevLogIndex and
+   * prevLogTerm) is absent, so that the follower can commit only the entries in that request.
    *
-   * <p>Ratis treats such a request as if its entries came after the index 0, although 0 is the
-   * first index of a log. The follower would therefore commit one entry too many: an entry of its
-   * own log that it has not compared with the leader's log. It would then refuse forever to replace
-   * that entry.
+   * <p>Without that field, the entries of a request begin at index 0, the first index of a log. But
+   * Ratis computes how far the follower may commit as if they began at index 1. The follower would
+   * therefore commit one entry too many: an entry of its own log that it has not compared with the
+   * leader's log. It would then refuse forever to replace that entry.
    */
   private static AppendEntriesRequestProto withLimitedCommitIndex(
       AppendEntriesRequestProto request) {
@@ -193,7 +193,8 @@ final class EntryReceiver implements InvocationHandler {
   private CompletableFuture<AppendEntriesReplyProto> receiveEntries(
       RaftLog log, AppendEntriesRequestProto request) throws IOException {
     TermIndex last = TermIndex.valueOf(request.getEntriesList().getLast());
-    // Two kinds of requests cannot make Ratis forget a configuration, and are delivered normally: a
+    // The rest of this method handles duplicate entries, which would make Ratis forget later
+    // configurations (see the class comment). Two kinds of requests do not trigger that fault: a
     // request with entries that the log lacks, and a request whose first entry is already
     // committed. Ratis rejects the second kind before it changes anything.
     if (request.getEntries(0).getIndex() <= log.getLastCommittedIndex() || !log.contains(last)) {
@@ -204,8 +205,8 @@ final class EntryReceiver implements InvocationHandler {
     // flush index alone is not enough: while a truncation is queued, it still refers to the old
     // entries that the truncation will remove.
     if (RatisWrites.areQueued(log) || log.getFlushIndex() < last.getIndex()) {
-      // Ratis would acknowledge the entries at once, before they are durable. After this failure,
-      // the leader sends them again.
+      // Fail the request, because Ratis would acknowledge the entries at once, before they are
+      // durable. The leader then sends them again.
       throw new IOException("the entries up to " + last + " are still being written");
     }
     return server

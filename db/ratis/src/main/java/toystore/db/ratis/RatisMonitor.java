@@ -56,8 +56,8 @@ final class RatisMonitor implements AutoCloseable {
 
   /**
    * The numeric id of each member, by name. The ids come from the settings, because Ratis stores
-   * only priorities. For a member that is not in the settings, the id is taken to be the highest
-   * priority that this member has ever been seen to have.
+   * only priorities. If a member is not in the settings, this monitor uses the highest priority
+   * that it has ever seen for that member as the id.
    */
   private final Map<String, Integer> ids = new HashMap<>();
 

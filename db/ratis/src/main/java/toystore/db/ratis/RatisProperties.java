@@ -34,8 +34,8 @@ final class RatisProperties {
    * The maximum length of a command. The remaining 128 bytes of {@link #MAX_APPEND} are for the
    * other fields of the log entry, and for its frame (the length and the checksum). Ratis ignores
    * the frame when it checks the size of an entry for writing, but includes it when it reads. An
-   * entry whose frame exceeds the limit would thus be written, and be unreadable at the next start
-   * (RATIS-2717).
+   * entry that fits the limit only without its frame would thus be written, and be unreadable at
+   * the next start (RATIS-2717).
    */
   static final int MAX_COMMAND_BYTES = MAX_APPEND.getSizeInt() - 128;
 

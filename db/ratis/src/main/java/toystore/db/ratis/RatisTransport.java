@@ -147,8 +147,9 @@ final class RatisTransport extends GrpcFactory {
             Timestamp begun = Timestamp.currentTime();
             RequestVoteReplyProto reply = services().requestVote(request);
             PatientTimeouts.afterVote(candidate, begun.elapsedTimeMs());
-            // Ignore the request to shut down. A leader sends it to each candidate that is not in
-            // the group, even to a new member that the leader is about to add.
+            // Clear the flag with which a reply tells the candidate to shut down. A leader sets it
+            // for each candidate that is not in the group, even for a new member that the leader is
+            // about to add.
             return reply.toBuilder().setShouldShutdown(false).build();
           } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) {

@@ -48,8 +48,9 @@ final class ServingPriority {
     }
     long unchanged = now - since;
     if (able) {
-      // Only a follower has to wait after it has recovered. If a leader had to wait too, a single
-      // failed check would make it give leadership away.
+      // The member can serve clients again. A follower gets its priority back only after the
+      // required time, but a leader has its priority at once. If a leader had to wait too, even a
+      // very brief failure would lower its priority to 0 and make it give leadership away.
       return leads || unchanged >= requiredNanos ? id : 0;
     }
     return leads && unchanged < LEADER_FACTOR * requiredNanos ? id : 0;

@@ -38,7 +38,8 @@ final class FileCompaction implements AutoCloseable {
 
   /**
    * The time between two steps while there is nothing to compact. The steps never stop completely,
-   * because H2 frees the space of replaced data only after a later sync.
+   * because H2 frees the space of replaced data only after the file's next sync, and in an idle
+   * node the steps trigger that sync.
    */
   private static final Duration IDLE_INTERVAL = Duration.ofSeconds(5);
 

@@ -100,8 +100,8 @@ public final class ReplicaRebuild<S extends ReplicatedState> {
   void run(RecoveryFiles files) throws IOException {
     Path work = raft.resolveSibling("rebuild");
     // A damaged length field in the old H2 file can make H2 run out of memory, which ends the
-    // process. This record lets the next attempt recognize such a crash, and rebuild without
-    // reading the old file.
+    // process. The OpeningRecord leaves evidence of such a crash on the disk. The next attempt
+    // finds that evidence, and rebuilds without reading the old file.
     OpeningRecord reading = new OpeningRecord(work.resolve("old"));
     boolean unreadable = reading.showsDamage();
     DurableFiles.deleteTree(work);

@@ -28,7 +28,8 @@ public final class ReplicaRecovery<S extends ReplicatedState> {
 
   /**
    * The steps of a recovery that are specific to a service. They make the catalog's stock and the
-   * orders agree, because the Raft logs of the two groups may have ended at different times.
+   * orders agree. This is needed because the surviving catalog replica can be ahead of the
+   * surviving order replica, or behind it.
    */
   public interface Reconciliation<S> {
     /**
