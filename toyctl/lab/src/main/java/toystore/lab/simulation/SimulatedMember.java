@@ -311,9 +311,10 @@ final class SimulatedMember {
   }
 
   /**
-   * Passes a changed member list to the linearizable reads that wait on this leader. Each such read
-   * waits until a majority has confirmed that this member still leads. Returns the reads that are
-   * complete because the members that have already confirmed are a majority of the new list.
+   * Passes a changed member list to the linearizable reads that wait on this leader, and returns
+   * the reads that the change completes. A read waits until a majority has confirmed that this
+   * member still leads. The confirmations that a read already has may be a majority of the new
+   * list.
    */
   List<SimulatedReads.Read> adaptReads() {
     if (!isLeader() || membersOfReads.equals(raft.members())) {

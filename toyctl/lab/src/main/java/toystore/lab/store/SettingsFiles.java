@@ -28,9 +28,9 @@ final class SettingsFiles {
    * The port offset that this class gives the first node; the further nodes get the following
    * offsets. A node's HTTP port is the store's port base (its lowest port) plus the node's offset.
    *
-   * <p>Smaller offsets stay free for {@link StoreConfig}. If a settings file lists fewer catalog
-   * replicas or front ends than it requests, {@code StoreConfig} adds the missing nodes and gives
-   * them offsets below this number.
+   * <p>Smaller offsets stay free for nodes that {@link StoreConfig} adds by itself. It adds nodes
+   * if the setting {@code catalog.replicas} or {@code frontends} asks for more nodes than the list
+   * {@code nodes} contains.
    */
   private static final int MIN_PORT_OFFSET = 30;
 

@@ -341,10 +341,9 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
         System.err.println("toyctl: the files and logs of the store are kept in " + directory);
       }
       var _ = cluster.stop(names(), true, Deadline.in(STOP_TIMEOUT));
-      // Prints a warning for each log file in which a replica has reported that its data differ
-      // from those of the majority. An experiment compares the replicas only at its end. Without
-      // this warning, nobody would notice if a replica wrongly reported a difference during the
-      // run.
+      // A running replica writes an alarm into its log file if it finds that its data differ from
+      // those of the majority. Print a warning for each such log file. Otherwise a false alarm
+      // would go unnoticed, because the experiment only compares the replicas at its end.
       for (String log : NodeLog.containing(NodeLog.directory(data), ReplicaHashes.ALARM)) {
         System.err.println("toyctl: " + log + " says that its node " + ReplicaHashes.ALARM);
       }

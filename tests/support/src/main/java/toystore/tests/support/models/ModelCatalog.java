@@ -11,7 +11,10 @@ import java.util.Arrays;
  * The tests of the catalog module compare the production code with this model.
  */
 public final class ModelCatalog {
-  /** The answer to a request for a hold. */
+  /**
+   * The answer to a request for a hold. {@code OVER} means that the hold has already been settled
+   * or released.
+   */
   public enum Answer {
     GRANTED(0),
     NOT_ENOUGH(1),

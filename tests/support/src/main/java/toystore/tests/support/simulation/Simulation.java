@@ -25,9 +25,9 @@ public final class Simulation {
   public static final String LOCK = "simulation";
 
   /**
-   * The simulation that is running. The simulated code calls static methods of the JDK, and their
-   * replacements can find the simulation only through a static field. Therefore, a JVM can run only
-   * one simulation at a time.
+   * The simulation that is running. The field is static, because the replacements for static JDK
+   * methods, such as {@code System.nanoTime}, have no other way to find the simulation. Therefore,
+   * a JVM can run only one simulation at a time.
    */
   private static @Nullable Simulation current;
 
