@@ -55,9 +55,9 @@ public final class ReplicaChange {
   private static final Set<Integer> MAY_SUCCEED_LATER = Set.of(409, 421, 503);
 
   /**
-   * The minimum time that must remain before the deadline to look up the leader again between two
-   * retries. With less time, the lookup could time out and wrongly report that the group has no
-   * leader.
+   * The least time that a search for the leader needs. Between two retries, the leader is looked up
+   * again only if this much time remains before the deadline. With less time, the search could time
+   * out and wrongly report that the group has no leader.
    */
   private static final Duration SHORTEST_SEARCH = Duration.ofSeconds(1);
 

@@ -166,10 +166,11 @@ public final class DrawCheck {
     long expiringFromMs = Long.MAX_VALUE;
 
     /**
-     * The time from which the store may have been expiring the whole queue, including this
-     * checkout. If this checkout left the queue during a <em>run of expiries</em> (a period in
-     * which waiting checkouts kept expiring; see {@code runFromMs}), this is the start of that run.
-     * Otherwise it is {@code Long.MAX_VALUE}.
+     * The time from which the store may have been emptying the whole queue, including this
+     * checkout. The check infers this from a <em>run of expiries</em>: a period in which one
+     * waiting checkout after another expired (see {@code runFromMs}). If this checkout left the
+     * queue during such a run, the field is the start of the run. Otherwise it is {@code
+     * Long.MAX_VALUE}.
      */
     long inRunFromMs = Long.MAX_VALUE;
 
@@ -234,10 +235,10 @@ public final class DrawCheck {
   private final long readAtMs = System.currentTimeMillis();
 
   /**
-   * The start of the latest <em>run of expiries</em>: a period in which waiting checkouts kept
-   * expiring without having had a turn. Each such expiry covers the time from {@link #EXPIRY_DELAY}
-   * before it until the same delay after it. An expiry that occurs before the run has ended extends
-   * the run. The run ends at {@code runUntilMs}.
+   * The start of the latest <em>run of expiries</em>: a period in which one waiting checkout after
+   * another expired, so that the store may have been emptying the queue. A run starts {@link
+   * #EXPIRY_DELAY} before its first expiry. It ends when the same delay passes without a further
+   * expiry, and {@code runUntilMs} is that end.
    */
   private long runFromMs = Long.MAX_VALUE;
 

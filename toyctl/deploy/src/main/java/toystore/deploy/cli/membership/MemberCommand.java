@@ -216,8 +216,9 @@ public final class MemberCommand {
 
     /**
      * Refuses a new order replica if it would spread the store over several hosts while all catalog
-     * replicas stay on one host. The check is skipped if the store already has all catalog replicas
-     * on one of several hosts, so that such a store can still replace its order replicas.
+     * replicas stay on one host. Such a store would sell from old stock if that host missed a
+     * restore. A store that already has this layout is not checked, so that it can still replace
+     * its order replicas.
      */
     private static void requireCatalogs(StoreConfig config, Node added) {
       List<Node> others = config.nodes().stream().filter(node -> !node.equals(added)).toList();

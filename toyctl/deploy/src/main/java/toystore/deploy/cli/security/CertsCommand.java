@@ -323,9 +323,9 @@ public final class CertsCommand {
         }
         issuer.renew(name);
       }
-      // Also issue certificates for nodes that have no certificate file on this host. Such files
-      // are missing if this host has become the certificate authority in place of another host,
-      // because it received only the certificates of its own nodes.
+      // Also issue certificates for nodes that have no certificate file on this host. Each host
+      // receives only the files of its own nodes. So the other files are missing if this host has
+      // taken over as the certificate authority from another host.
       for (Node node : issuer.config.nodes()) {
         if (names.isEmpty() && !owners.contains(node.name())) {
           issuer.issue(node, List.of());

@@ -61,7 +61,7 @@ public final class CallOffCommand extends ToyctlCommand {
   @Override
   public Integer call() throws IOException, InterruptedException {
     name = ProductName.canonical(name);
-    var _ = request(true); // Rejects invalid options before the search for the orders.
+    var _ = request(true); // Rejects invalid options before the preview is requested.
     StoreConfig config = context.settings().load(OWN_PORTS);
     StoreCalls store = context.clients().store(config);
     String what = PoolReader.what(name);
@@ -72,9 +72,10 @@ public final class CallOffCommand extends ToyctlCommand {
       return ExitCode.OK;
     }
 
-    // The call-off waits for held units, because they may still become orders. The catalog asks for
-    // the outcome of an open hold only after the time catalog.doubt-after, so allow that time in
-    // addition to the normal timeout.
+    // The call-off must wait until no units of the pool are held, because held units may still
+    // become orders. If a hold stays open, the catalog asks the order replicas for its outcome, but
+    // only after the time in the setting catalog.doubt-after. So allow that time in addition to the
+    // normal timeout.
     Duration patience = config.catalog().doubtAfter().plus(timeout);
     context.interruption().interruptThisThread();
     CallOff last =
@@ -120,7 +121,8 @@ public final class CallOffCommand extends ToyctlCommand {
    * Shows the preview, and asks the seller for confirmation unless {@code --yes} was given. Returns
    * false for a dry run, and true if the call-off may begin.
    *
-   * @throws ToyctlException if a product has no refund choice, or if the seller does not confirm
+   * @throws ToyctlException if the seller has not chosen for every product whether to cancel its
+   *     tickets or to refund an amount, or if the seller does not confirm
    */
   private boolean approve(CalledOff preview) throws IOException, InterruptedException {
     String open =

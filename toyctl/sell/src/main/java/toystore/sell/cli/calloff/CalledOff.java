@@ -40,7 +40,7 @@ record CalledOff(
   private static final BigDecimal NOTHING = BigDecimal.valueOf(0, 2);
 
   /**
-   * The sums of one product; see {@link CallOff.Row}.
+   * The refunded orders, tickets and money of one product; see {@link CallOff.Row}.
    *
    * @param earlierOrders the number of orders that an earlier run of the command has refunded. They
    *     are not included in {@code orders}, {@code tickets} and {@code amount}

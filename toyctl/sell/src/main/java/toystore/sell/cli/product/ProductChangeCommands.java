@@ -158,8 +158,8 @@ public final class ProductChangeCommands {
 
     /**
      * Warns if tickets were already admitted to an evening whose start time has just been changed.
-     * An admission belongs to the pool and not to its time, so those tickets would be refused at
-     * the new time.
+     * The admissions stay recorded, so the door would refuse those tickets at the new time as
+     * already used.
      */
     private void warnOfAdmitted(StoreCalls store, String evening) throws InterruptedException {
       AdmissionCount count =

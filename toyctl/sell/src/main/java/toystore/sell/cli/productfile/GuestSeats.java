@@ -8,7 +8,8 @@ import toystore.productfile.ProductWarnings;
 import toystore.toyctl.cli.context.Plural;
 
 /**
- * Warns if, after a change of pools, the public can buy seats that are meant for guests.
+ * Warns if, after a change of pools, the public can buy seats that are meant for guests. Guests get
+ * <em>guest tickets</em>: the units of a free, unlisted product that uses only the evening's pool.
  *
  * <p>An evening holds seats back for guests through its <em>public share</em>: a smaller pool that
  * limits the seats that the public can buy. The catalog accepts changes that leave the guests'

@@ -125,9 +125,9 @@ final class ImportEffects {
     if (mode.quantities() == Quantities.KEPT && !was.retired()) {
       compareKeptStock(row, line, will, isEvent);
     }
-    // Check whether the import turns on the product's refills. Pass true for storeRefills even if
-    // the store's settings disable all refills, because the product's restock rule "auto" is stored
-    // anyway and takes effect once refills are enabled.
+    // Check whether the import turns on the product's refills. Do so even if the store's settings
+    // disable all refills, which is why isFinite() gets true. The product's restock rule "auto"
+    // would still be stored, and would take effect once refills are enabled.
     if (was.isFinite(true) && !will.isFinite(true)) {
       say(row, "refills itself whenever it is sold out");
       addObjection(
@@ -282,9 +282,9 @@ final class ImportEffects {
    * @throws toystore.settings.ConfigException for a setup that the catalog never accepts
    */
   void checkSetup(String fileName, List<String> changed) {
-    // Build the state before the import without the retired pools that the import reopens, so that
-    // these pools are checked like new pools. Otherwise the check would object that their old
-    // tickets become valid again, which the seller has already accepted with --reopen.
+    // If the import reopens a retired pool, leave that pool out of the "before" state, so that it
+    // is checked like a new pool. Otherwise the check would object that the pool's old tickets
+    // become valid again, which the seller has already accepted with --reopen.
     List<StoredProduct> earlier =
         before.values().stream()
             .filter(row ->

@@ -250,9 +250,10 @@ final class ImportPlan {
    * is the pool in the store, and {@code row} is its row in the file.
    *
    * <p>Returns true if the pool has a queue after the import. Also returns true if the import
-   * removes the pool's queue and changes its description too. A new description can make the pool a
-   * share or one of the {@link TiedRows}. The import sends the changes of such a pool after those
-   * of the other pools, so the old queue still exists while the other pools change.
+   * removes the pool's queue, but changes its description too. The description includes the fields
+   * {@code part_of} and {@code door}. If one of these changes, the import may send this pool's
+   * changes after those of the other pools (see {@link #phase} and {@link TiedRows}). The old queue
+   * then still exists while the other pools change.
    */
   private static boolean mayHaveQueue(@Nullable Item now, @Nullable Item row) {
     return hasQueue(now, row)
@@ -298,8 +299,9 @@ final class ImportPlan {
    * <p>The conflict arises when somebody opens a sale early, while the file still has the planned
    * opening time. Only the seller knows which of the two times should apply.
    *
-   * <p>A row for a sale that has already closed is not refused. If the seller had to remove the
-   * opening time from that row, the row's new closing time would reopen the sale at once.
+   * <p>A sale that has already closed again may get a future opening time. A refusal would make the
+   * seller delete the opening time from the row. The row's new closing time alone would then reopen
+   * the sale at once.
    */
   private void checkOpenings(String file, List<Item> rows, Map<String, Integer> lines) {
     BadRows bad = new BadRows(file);

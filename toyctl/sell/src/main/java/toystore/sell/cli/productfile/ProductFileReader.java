@@ -117,8 +117,9 @@ public final class ProductFileReader {
       String[] parts = entry.split("=", 2);
       String column = unquoted(parts[0]).toLowerCase(Locale.ROOT);
       int index = ProductCsv.COLUMNS.indexOf(column);
-      // An entry with nothing after the '=' means that this column of the file is ignored. That is
-      // allowed for any column except the three required ones: name, price and quantity.
+      // Each entry of the option --columns has the form COLUMN=TITLE. An empty TITLE means that the
+      // import ignores this column of the file. That is allowed for any column except the three
+      // required ones: name, price and quantity.
       if (parts.length < 2 || (parts[1].isBlank() ? index >= 0 && index < 3 : index < 0)) {
         throw wrong(
             entry, "is not like price=Cost, for one of " + String.join(", ", ProductCsv.COLUMNS));

@@ -28,8 +28,8 @@ public record ChangeSender(StoreCalls store, Duration limit) {
     try {
       return send(List.of(change)).getFirst();
     } catch (StoreException e) {
-      // If the change sets "uses", a 404 can also mean that one of those pools does not exist. So
-      // suggest no product name in that case.
+      // If the change sets the pools that the product uses, a 404 can also mean that one of those
+      // pools does not exist. So suggest no product name in that case.
       throw e.status() == 404 && change.uses() == null
           ? Lookups.unknownProduct(
               store, change.name(), "toyctl product get ", "", e.failure(), deadline)
