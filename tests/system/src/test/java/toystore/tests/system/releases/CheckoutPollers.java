@@ -23,7 +23,9 @@ final class CheckoutPollers implements AutoCloseable {
   static final int ORDERS = 1;
   static final int POOLS = 1;
 
-  private static final Duration PAUSE = Duration.ofMillis(200);
+  /** Faster polls would starve the nine nodes on two cores, and so cause elections. */
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
   private static final String QUEUE =
       """
       {'changes':[
