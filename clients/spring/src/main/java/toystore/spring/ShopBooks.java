@@ -40,7 +40,8 @@ class ShopBooks {
         if (e.archived()) {
           throw e;
         }
-        // A restore has lost the newest booked event. The shop goes back until one has survived.
+        // After a restore, the store no longer has the event that the shop booked last. Delete that
+        // booking. The loop then tries to continue from the event before it.
         database.sql("DELETE FROM booking WHERE event = ?").param(lastEvent()).update();
       } catch (InterruptedException _) {
         Thread.currentThread().interrupt();

@@ -28,6 +28,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
@@ -45,6 +46,7 @@ import toystore.tests.system.TestStore;
  * docs/internals/correctness.md, and P5 across front ends.
  */
 @LongSuite.Faults
+@Isolated("eight nodes need both cores")
 class CatalogGroupTest {
   private static final int CLIENTS = 8;
   private static final long PAUSE_NANOS = 10_000_000;

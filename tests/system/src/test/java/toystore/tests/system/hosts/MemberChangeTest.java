@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.tests.support.suites.LongSuite;
@@ -16,6 +17,7 @@ import toystore.tests.system.TestStore;
 
 /** Replicas are added to a store and removed from it while clients buy. */
 @LongSuite.Members
+@Isolated("seven nodes need both cores")
 class MemberChangeTest {
   private static final List<String> PRODUCTS = List.of("Tux", "Fox", "Lego");
 

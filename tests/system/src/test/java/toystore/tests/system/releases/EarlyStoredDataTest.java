@@ -15,6 +15,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import tools.jackson.databind.JsonNode;
 import toystore.client.Tickets;
 import toystore.client.ToyStore;
@@ -40,6 +41,7 @@ import toystore.tests.system.ToyctlInTest;
  * lie the answers that the store gave at the backup and before the kill.
  */
 @Tag("slow")
+@Isolated("seven nodes need both cores")
 class EarlyStoredDataTest {
   private static final int FIRST_RELEASE_ORDERS = 15;
   private static final int ARCHIVED_ORDERS = 4;

@@ -10,6 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import toystore.client.ToyStore;
 import toystore.protocol.api.Basket;
 import toystore.tests.system.ApiDocument;
@@ -20,6 +21,7 @@ import toystore.tests.system.ToyctlProcess;
 
 /** Archives orders of a running store. Every promise must hold afterwards. */
 @Tag("slow")
+@Isolated("seven nodes need both cores")
 class ArchiveTest {
   private static final String SETTINGS = "catalog: {replicas: 3}\n";
   private static final List<String> CATALOGS = List.of("catalog", "catalog-2", "catalog-3");
