@@ -104,9 +104,10 @@ public record PromiseReport(
       boolean soleClients,
       Duration timeout)
       throws InterruptedException {
-    // The audit will look in the order log for every order that has been acknowledged so far.
-    // Create it before the verifier appends its fence to the order log. The replicas are read only
-    // up to that fence, so an order after the fence would be reported as lost.
+    // The audit expects to find every order that was acknowledged before its creation. The replicas
+    // are read only up to the fence that the verifier appends to the order log, so create the audit
+    // first. An audit that was created later could expect an order after the fence, and would
+    // report that order as lost.
     AcknowledgedOrders.Audit audit = monitor.ledger().audit(soleClients);
     Verifier verifier = new Verifier(config, client, timeout);
     VerifyReport report = verifier.verify();

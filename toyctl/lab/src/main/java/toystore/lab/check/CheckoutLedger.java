@@ -259,10 +259,10 @@ public final class CheckoutLedger {
         && entry.inFeed.state() == Checkout.State.WAITING) {
       entry.turnEndsMs = timeMs + entry.duration().toMillis();
     } else if (now.state() == Checkout.State.EXPIRED) {
-      // The expiry takes effect only when its entry reaches the order log, and that entry may be
-      // delayed after it got its timestamp. The event's time can therefore be earlier than the real
-      // expiry. The expiry has certainly happened by the current time, so use that time as an upper
-      // bound.
+      // The event's time can be earlier than the real expiry: the expiry takes effect only when its
+      // entry reaches the order log, and the entry may be delayed after it got its timestamp. To
+      // avoid a false violation, check the latest time at which the expiry can have happened, which
+      // is the current time.
       long latestMs = Math.max(timeMs, System.currentTimeMillis());
       require(
           latestMs + TURN_TOLERANCE_MS >= entry.turnEndsMs,

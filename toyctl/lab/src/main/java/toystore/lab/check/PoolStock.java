@@ -17,10 +17,10 @@ final class PoolStock {
     long now;
 
     /**
-     * The total of all units that were ever taken, including those that were given back later. It
-     * is an upper bound for the number of units that were taken at the time when the store decided
-     * a request. The field {@code now} is not such a bound, because a decision may appear in the
-     * feed only after further units were given back.
+     * The total of all units that were ever taken, including those that were given back later. When
+     * the feed shows a decision of the store, this total is an upper bound for the units that were
+     * taken at the time of that decision. The field {@code now} can be too low for this purpose,
+     * because units may have been given back between the decision and its event in the feed.
      */
     long ever;
 

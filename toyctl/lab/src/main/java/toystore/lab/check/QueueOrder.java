@@ -49,10 +49,10 @@ final class QueueOrder {
   }
 
   void drawn(Draw draw) {
-    // The draws are numbered like the periods, so this draw belongs to period number "draws". It
-    // must include every waiting checkout that was requested since that period began. It may leave
-    // out a checkout from an earlier period, because an earlier draw may already have given that
-    // checkout a position.
+    // Each period has one draw, so the number of earlier draws is the number of this draw's period.
+    // The draw must include every waiting checkout that was requested since that period began. It
+    // may leave out a checkout from an earlier period, because an earlier draw may already have
+    // given that checkout a position.
     long early = waiters.values().stream().filter(waiter -> waiter.period() >= draws).count();
     if (draw.entries() < early || draw.entries() > waiters.size()) {
       violations.add(
