@@ -36,7 +36,8 @@ public abstract class ToyctlCommand implements Callable<Integer> {
    * Runs requests of the client's {@code Sales} API, and turns a failure into a {@link
    * ToyctlException}. See {@link StoreClients#sales}.
    *
-   * @param what the subject of an error message. Its first word must be the name of the command
+   * @param what the subject of an error message, such as "order 7". Its first word must be the name
+   *     of the command, because an error may suggest that command's help
    * @param howToRepeat tells the user how to retry a write safely if its outcome is unknown; null
    *     for a read
    */

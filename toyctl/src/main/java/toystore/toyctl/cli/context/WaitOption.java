@@ -41,10 +41,11 @@ public final class WaitOption {
 
   public Duration limit() {
     Duration limit = option.getValue();
-    // A limit that the user gave is used as it is. The default limit grows on an overloaded
-    // machine. Patience measures the overload as extra time for timeouts: about one second for
-    // every three to four surplus runnable threads per core. For each whole second, the limit grows
-    // by twice the default, so one second triples it.
+    // A limit that the user gave is used as it is, but the default limit grows on an overloaded
+    // machine. The class Patience computes how much time to add to a timeout under the current
+    // load: about one second for every three to four surplus runnable threads per core. Here that
+    // time serves only as a measure of the load. With one whole second, the limit is three times
+    // the default, with two seconds five times, and so on.
     return option.originalStringValues().isEmpty()
         ? limit.multipliedBy(1 + 2 * Patience.ofThisMachine().stretch(Duration.ZERO).toSeconds())
         : limit;

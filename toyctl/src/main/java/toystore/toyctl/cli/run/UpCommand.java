@@ -194,11 +194,9 @@ public final class UpCommand extends ToyctlCommand {
   }
 
   /**
-   * Returns the nodes for which the command waits. These are all nodes of this host. If this host
-   * has no front end, the front ends of the other hosts are added. The list needs a front end,
-   * because a ready front end shows that the store accepts purchases. If this host has a front end,
-   * the command does not wait for the front ends of other hosts, because they can be down for a
-   * long time.
+   * Returns the nodes for which the command waits: all nodes of this host, and at least one front
+   * end, because a ready front end shows that the store accepts purchases. The front ends of other
+   * hosts can be down for a long time, so they are included only if this host has no front end.
    */
   private static List<Node> awaited(StoreConfig config, List<Node> local) {
     return local.stream().anyMatch(node -> node.role() == Role.FRONTEND)

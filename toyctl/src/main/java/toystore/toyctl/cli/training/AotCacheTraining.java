@@ -272,13 +272,14 @@ public final class AotCacheTraining {
 
   private void runUnder(TrainingLoad load, Cluster training)
       throws IOException, InterruptedException {
-    // The nodes that write a cache are started through "training", and all other nodes through
-    // "plain". When another engine than the built-in one is trained, the plain nodes start from the
-    // caches of the built-in engine, which are always created first.
+    // The Cluster object "training" starts the nodes that write a cache, and "plain" starts all
+    // other nodes. When this training creates the caches of another engine, those other nodes use
+    // the caches of the built-in engine, which are always created first.
     Cluster plain = cluster(builtin ? caches.none() : distribution.aotCaches());
-    // The replicas of a group use the same AOT cache, so only one of them may write it. This
-    // replica starts last. It first catches up as a follower and then becomes the leader, so its
-    // cache covers the code of both a follower and a leader.
+    // The replicas of a group use the same AOT cache, so only one of them may write it. The writer
+    // is the replica with the highest id, which its group prefers as the leader. It starts last, so
+    // it first catches up as a follower and then becomes the leader. Its cache therefore covers the
+    // code of both a follower and a leader.
     Node trainedReplica = config.nodes(Role.ORDER).getFirst();
     List<Node> catalogs = config.nodes(Role.CATALOG);
     List<Node> late =

@@ -116,9 +116,10 @@ public final class ClusterFile {
     }
     checkEngine(data, found.engine(), config.replication().engine());
     // Compare the number of catalog replicas. The recorded field catalogReplicas normally holds the
-    // setting catalog.replicas. In a file from an early version of toyctl, which has no list of
-    // nodes, the field holds the number of catalog nodes instead. That number can be higher,
-    // because the settings can list more catalog nodes than catalog.replicas requires.
+    // setting catalog.replicas. But an early version of toyctl, whose file has no list of nodes,
+    // recorded the number of catalog nodes in that field. The two numbers can differ, because the
+    // settings can list more catalog nodes than catalog.replicas requires. So for an early file,
+    // count the catalog nodes in the settings too.
     boolean early = found.nodes().isEmpty();
     int present = early ? found.catalogReplicas() : count(found.nodes(), Role.CATALOG);
     int given = early ? count(config.nodes(), Role.CATALOG) : config.catalog().replicas();

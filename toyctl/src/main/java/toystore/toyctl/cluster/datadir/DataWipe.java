@@ -74,8 +74,8 @@ public final class DataWipe {
     Path logs = NodeLog.directory(data);
     Path members = MembershipMarkers.directory(data);
     // Also wipe each replica that has a marker file in members/, even if config does not list it.
-    // If an early version of toyctl started the store with a settings file, config can lack nodes
-    // that this file listed.
+    // An early version of toyctl did not record the nodes in the data directory. So if it started
+    // the store with a settings file, config can lack the nodes from that file.
     Set<String> nodes = new LinkedHashSet<>(MembershipMarkers.names(data));
     config.nodes().forEach(node -> nodes.add(node.name()));
     config.topology().changes().removed().forEach(node -> nodes.add(node.name()));
