@@ -36,9 +36,9 @@ import toystore.toyctl.cluster.verify.OrderFence;
  * back, and drops them in small steps. So the work can be interrupted at any time, and can be
  * repeated.
  *
- * <p>In each step, the replicas drop 1,000 orders and write that change to their H2 files. One
- * large transaction would block all purchases. And if the replicas drop several batches of 1,000
- * orders at once, the H2 file grows sevenfold.
+ * <p>In each step, the replicas drop a batch of 1,000 orders and write that change to their H2
+ * files. The steps are small because one large transaction would block all purchases. Each step has
+ * only one batch because an H2 file grows sevenfold if several batches are dropped at once.
  *
  * <p>An archive is an ordinary backup, which avoids a second file format. It also keeps the catalog
  * restorable: a restore of the catalog needs a backup that contains all archived orders, and the

@@ -192,9 +192,11 @@ public final class BackupCheck {
 
   /**
    * Describes the stock that a product should have after a restore. A restore ends all
-   * reservations, which frees their units. If the product has a shortfall (buyers have more units
-   * than were really stocked), the freed units first cover it, and are deducted from the stocked
-   * quantity. The remaining freed units are on hand again.
+   * reservations, so the reserved units are normally on hand again.
+   *
+   * <p>The exception is a product with a shortfall: buyers have more units than really exist, and
+   * the stocked quantity includes these missing units. The freed units then cover the shortfall
+   * first. Each unit that covers it lowers the stocked quantity by one, and does not go on hand.
    */
   private static String afterRestore(Stock product) {
     long paid = Math.min(product.reservedUnits(), requireNonNullElse(product.shortfall(), 0L));

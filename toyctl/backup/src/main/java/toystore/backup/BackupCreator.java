@@ -109,10 +109,12 @@ public final class BackupCreator {
   private record Cut(OrderFence fence, Stock.Report stock, long timeMs) {}
 
   /**
-   * Appends a fence and reads the stock after it. Repeats this until the stock differs from the
-   * previous reading only by sales, which shows that nobody edited the catalog around the fence. If
-   * the edits never pause, it uses the last attempt; {@link RestorePointReader} explains why that
-   * is safe.
+   * Appends a fence and then reads the stock, so that the backup gets the products as they were at
+   * the fence. Repeats both steps until two consecutive readings differ only by sales. That shows
+   * that nobody edited a product between the two readings, and the last fence lies between them.
+   *
+   * <p>If the edits never pause, it uses the last attempt, whose products may be slightly newer
+   * than the fence. {@link RestorePointReader} explains why that is safe.
    */
   private Cut cut(StockReader catalog) throws InterruptedException {
     List<Stock> before = List.of();

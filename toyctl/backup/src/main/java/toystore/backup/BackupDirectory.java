@@ -82,9 +82,10 @@ public final class BackupDirectory implements Closeable {
   }
 
   /**
-   * Opens a directory or a bucket with a new, empty {@link RefusedLogins}, the list of logins that
-   * the bucket's HTTP proxy has refused. Use this overload in a command that opens its target only
-   * once. A command that opens it repeatedly must pass the same list each time.
+   * Opens a directory or a bucket, for a command that opens its target only once. This overload
+   * passes a new, empty {@link RefusedLogins}: the list of the logins that the bucket's HTTP proxy
+   * has refused. A command that opens its target repeatedly must use the other overload with the
+   * same list each time, so that it does not send a wrong password again and again.
    */
   public static BackupDirectory at(
       String targetAddress, @Nullable Path credentials, Path temporary, Consumer<String> warnings)

@@ -96,11 +96,13 @@ public final class BackupHistory {
   }
 
   /**
-   * Returns running hashes from the backup, for a comparison with other restore points. Each
-   * element of {@code others} is the head of a restore point: its number of orders, and the hash of
-   * its last order. For each head, the result has the hash of the backup's order with that same
-   * last number. So the result contains a head's hash only if the backup contains all orders of
-   * that restore point.
+   * Returns a set of running hashes that shows which of the other restore points have no order that
+   * the backup lacks.
+   *
+   * <p>Each element of {@code others} gives the number of a restore point's orders, and the hash of
+   * its last order. If that last order has the number n, this method adds the hash of the backup's
+   * own order n to the set. So the set contains the restore point's last hash only if the backup
+   * has all orders of that restore point.
    */
   private static Set<String> orderHashes(BackupFiles backup, List<OrderHead> others)
       throws IOException {

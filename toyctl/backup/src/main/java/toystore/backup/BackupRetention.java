@@ -30,9 +30,9 @@ public record BackupRetention(
     BackupDirectory directory, Duration keepFor, int minimum, Consumer<String> progress) {
   /**
    * The default number of intact backups to keep. Two are enough, because consecutive backups share
-   * no file, so one bad disk block cannot damage both. And two are few enough for a disk with room
-   * for only three backups: when that disk is full, the oldest backup can be deleted once it has
-   * expired.
+   * no file, so one bad disk block cannot damage both. A higher minimum would not suit a disk with
+   * room for only three backups: once that disk is full, no expired backup could be deleted to make
+   * room for a new one.
    */
   public static final int MINIMUM = 2;
 
@@ -116,8 +116,8 @@ public record BackupRetention(
    * in which the backups were made.
    *
    * <p>Counting stops at the first backup that has not expired, so all later backups stay, whatever
-   * their dates. A backup with a date in the future does not stop the counting: it expires together
-   * with the backup after it.
+   * their dates. A date in the future comes from a wrong clock, and does not stop the counting. A
+   * backup with such a date counts as expired as soon as the backup after it has expired.
    */
   private int expired(List<RestorePoint> backups) {
     Instant now = Instant.now();

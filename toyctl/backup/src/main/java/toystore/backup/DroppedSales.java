@@ -95,15 +95,17 @@ public record DroppedSales(
    * The result of comparing one restore point with a store that lacks some of its rows. {@link
    * LossProof} uses it to decide whether the store has really lost sales.
    *
+   * <p>For that decision, it must know whether the restore point belongs to the store's current
+   * history. A new history begins with a journal record: {@code Begun} or {@code Restored} after a
+   * first start or a restore, or {@code WentBack} when an operator accepts a rollback. The store
+   * reports the running hash of that record as the id of its history, in {@link WentBack.State}.
+   *
    * @param lost the lost rows, but only those that a majority of the replicas is known to have had
    * @param sameStore whether the store's journal and the restore point's journal have the same
    *     first record
-   * @param histories the possible ids of the restore point's history. The id of a history is the
-   *     running hash of the journal record that began it. The set has the hash of the restore
-   *     point's last {@code Begun} or {@code Restored} record (a first start or a restore), and the
-   *     hashes of the {@code WentBack} records (rollbacks) after it. The restore point belongs to
-   *     the store's current history if the set contains the id in the store's {@link
-   *     WentBack.State}
+   * @param histories the running hashes of the restore point's last {@code Begun} or {@code
+   *     Restored} record, and of all {@code WentBack} records after it. The restore point belongs
+   *     to the store's current history if one of these hashes is the id that the store reports
    */
   record Evidence(DroppedSales lost, boolean sameStore, Set<String> histories) {}
 
@@ -162,8 +164,8 @@ public record DroppedSales(
     private final Set<String> lost = new HashSet<>();
 
     /**
-     * The hashes of the last {@code Begun} or {@code Restored} record that was read, and of the
-     * {@code WentBack} records after it.
+     * The value for {@link Evidence#histories}: the hashes of the last {@code Begun} or {@code
+     * Restored} record that was read, and of the {@code WentBack} records after it.
      */
     private final Set<String> histories = new HashSet<>();
 

@@ -87,10 +87,10 @@ public final class LossProof {
   }
 
   /**
-   * Returns whether a restore point proves a loss even though it belongs to another history than
-   * the store does, because a restore has happened between the two. Two conditions must hold: the
-   * restore point comes from this store and not from a trial, and the operator has not yet been
-   * told of the loss.
+   * Returns whether a restore point from another history than the store's current one proves a
+   * loss. The histories differ if the store, or the copy from which the restore point comes, was
+   * restored. Two conditions must hold: the restore point comes from this store and not from a
+   * trial, and the operator has not yet been told of the loss.
    *
    * @param rescues the events in the store's journal at which an operator was told that data may be
    *     lost: restores, recoveries, heals and accepted losses
@@ -105,11 +105,11 @@ public final class LossProof {
       // backup was made from this data directory on this host.
       return BackupMarks.hasOrigin(directory, end.backup(), notes.data());
     }
-    // The store has had at least one rescue since the restore point was made. If a rescue has
-    // already listed the missing sales for the operator, they prove no new loss. evidence() leaves
-    // out the sales that the restore on this host has listed, but this host cannot know what any
-    // other rescue has listed. So the loss is proven only if this host's restore is the only rescue
-    // since the restore point.
+    // The store has had at least one rescue since the restore point was made. That rescue may
+    // already have listed the missing sales for the operator, and listed sales prove no new loss.
+    // This host knows only one such list: that of the restore which created its data directory.
+    // evidence() has left out the sales on that list. So the remaining sales prove a loss only if
+    // that restore is the only rescue since the restore point.
     //
     // The restore point must also be older than that restore. Otherwise this store could be a
     // trial, and the restore point could contain sales that the original store has made since. The

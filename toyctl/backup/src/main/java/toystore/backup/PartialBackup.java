@@ -18,9 +18,9 @@ import toystore.internal.stored.catalog.Stock;
 import toystore.toyctl.cluster.RowProgress;
 
 /**
- * Writes a temporary backup that contains the first orders, journal records and changes of products
- * of other backups. It is deleted when the {@link BackupDirectory} is closed. The same arguments
- * always produce the same rows.
+ * Writes a temporary backup from the data of other backups. It copies their orders, journal records
+ * and changes of products from the beginning up to a given end. The temporary backup is deleted
+ * when the {@link BackupDirectory} is closed. The same arguments always produce the same rows.
  *
  * @param rows the sources of the orders and records
  * @param catalog the backup that provides the changes of products

@@ -204,10 +204,12 @@ public record RestorePointChoice(BackupDirectory directory) {
     for (RestorePoint end : others) {
       Increments.GapException gap = gaps.get(end.backup());
       // Fail if a gap (a missing or damaged increment) may hide changes that the chosen restore
-      // point lacks. A gap in the chosen backup or in a later backup always may. A gap in an older
-      // backup is harmless once the continuous backup has switched to the chosen backup, because it
-      // has then copied the same changes there. If the chosen backup has no increments, that switch
-      // may not have happened yet. A gap in the backup just before it is then an error too.
+      // point lacks. That is always possible for a gap in the chosen backup or in a later backup.
+      //
+      // A gap in an older backup is normally harmless. When the continuous backup switches from the
+      // older backup to the chosen one, it copies all changes that the chosen backup lacks into its
+      // first increment. But if the chosen backup has no increment, that switch may not have
+      // happened yet. In that case a gap in the backup directly before it is an error too.
       if (gap != null
           && backups.indexOf(end.backup())
               >= backups.indexOf(newest.backup()) - (newest.increment() == 0 ? 1 : 0)) {
@@ -236,7 +238,8 @@ public record RestorePointChoice(BackupDirectory directory) {
   /**
    * Returns the restore points without the abandoned ones. A restore point is abandoned if an
    * operator has accepted that the store continues without its sales. The restore point with the
-   * latest time is always returned, even if it is abandoned.
+   * latest time stays in the result even if it is abandoned, so that the caller can report this
+   * instead of silently choosing an older one.
    */
   private List<RestorePoint> withoutAbandoned(List<RestorePoint> ends) throws IOException {
     long lastMs = ends.stream().mapToLong(end -> end.state().timeMs()).max().orElseThrow();
