@@ -296,10 +296,10 @@ public final class Cluster {
   /**
    * Makes this process the supervisor, and starts the nodes without waiting until they are ready.
    *
-   * <p>If an earlier supervisor was killed, for example by a power loss, this method starts only
-   * those nodes whose run file the power loss has left empty. The new supervisor would skip these
-   * nodes. It restarts the other nodes by itself, unless a user has stopped them, because their run
-   * files still exist.
+   * <p>If an earlier supervisor was killed, for example by a power loss, the run files of its nodes
+   * still exist. The new supervisor restarts these nodes by itself, except those that a user has
+   * stopped. However, it skips a node whose run file the power loss has left empty. So after a
+   * killed supervisor, this method starts only the nodes with an empty run file.
    *
    * @param timeout the time limit of each step
    */

@@ -26,9 +26,10 @@ final class ProcessCommands {
   private final JvmProfile profile;
 
   /**
-   * The AOT (ahead-of-time) caches that were made for the configured engine. Replicas start from
-   * these caches. A front end that uses TLS starts from them too, because the training run for the
-   * engine Ratis uses TLS, so the caches for Ratis contain the TLS classes.
+   * The AOT (ahead-of-time) caches from which replicas start, namely those that were made for the
+   * configured engine. With the built-in engine, they are the same as {@link #caches}. With Ratis,
+   * they come from a separate training run. That run uses TLS, so its caches contain the TLS
+   * classes. A front end that uses TLS therefore takes its cache from here too.
    */
   private final AotCaches replicaCaches;
 

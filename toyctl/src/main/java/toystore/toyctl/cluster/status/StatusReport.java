@@ -147,8 +147,8 @@ public record StatusReport(
     /**
      * The report lists each clock that differs from the median clock by more than this number of
      * seconds. A node reports its clock in its answer to a status request, so a slow request makes
-     * the measurement inexact. That error is at most half of the request's time limit, which is
-     * less than this threshold.
+     * the measurement wrong by up to half of the request's time limit. This threshold is larger
+     * than that error.
      */
     private static final double MAX_CLOCK_DIFFERENCE_S = 2;
 

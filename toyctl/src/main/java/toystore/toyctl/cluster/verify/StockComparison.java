@@ -147,12 +147,12 @@ final class StockComparison {
    * made by a journal record. For the units of these orders, each stock report must match the
    * journal exactly.
    *
-   * <p>Direct purchases have no journal record, so their units can only be checked against two
-   * bounds. The value to check is the number of directly purchased units in the orders before the
-   * fence. The lower bound is the purchased units according to the first stock report. The upper
-   * bound is the purchased units according to the last stock report, plus the units that are still
-   * held. Held units count because the catalog keeps holding the units of a purchase until it
-   * learns that the order was placed.
+   * <p>Direct purchases have no journal record, and clients may make more of them between the stock
+   * reports and the fence. So the directly purchased units in the orders before the fence can only
+   * be checked against two bounds. They must be at least the purchased units of the first stock
+   * report, and at most the purchased units plus the held units of the last report. Held units
+   * count because the catalog keeps holding the units of a purchase until it learns that the order
+   * was placed.
    */
   private VerifyReport.Product compare(
       @Nullable Stock before, Stock after, @Nullable Long ordered) {
