@@ -35,20 +35,20 @@ import java.util.List;
  * </ol>
  *
  * <p><b>X does not vote twice in a term.</b> Suppose that X voted for another member C in term u
- * before the loss. C stored u before it requested this vote, and a stored term never decreases. The
- * term that C reports in step 2 dates from after the loss, because C has applied f by then. So that
- * term is at least u, and u ≤ T. Because of step 4, X votes for no other member in any term up to
- * T. Before the loss, X may also have voted for itself in a term above T. Only the old process of X
- * could have counted that vote, and that process has ended.
+ * before the loss. C stored u before it requested this vote, and a stored term never decreases. In
+ * step 2, C reports its term after it has applied f, and f was proposed after the loss. So the
+ * reported term is at least u, and u ≤ T. Because of step 4, X votes for no other member in any
+ * term up to T. Before the loss, X may also have voted for itself in a term above T. Only the old
+ * process of X could have counted that vote, and that process has ended.
  *
  * <p><b>X loses no committed entry.</b> X sent all its old acknowledgements before f was proposed,
  * so they can only help to commit entries at or before f. L led in term t with a log that contained
  * all entries committed in older terms (Leader Completeness, Raft §5.4.3). Every other member has
  * accepted f in term t or later, so no member still leads in an older term. A former leader can
- * therefore commit nothing with an acknowledgement of X that is still in transit. L may count an
- * old acknowledgement of X, or the match index that it stores for X, only for entries before f.
- * These entries are committed, because f is committed. Since f ≤ p, the state of X contains all
- * these entries when X votes again.
+ * therefore commit nothing with an acknowledgement of X that is still in transit. L itself may
+ * still count an old acknowledgement of X, or the match index that it stores for X. But both cover
+ * only entries before f, which are committed anyway, because f is committed. Since f ≤ p, the state
+ * of X contains all these entries when X votes again.
  *
  * <p><b>The group can still elect a leader.</b> A member starts no election while it lacks the
  * member list, and X starts without that list. But step 2 ensures that all other members have the

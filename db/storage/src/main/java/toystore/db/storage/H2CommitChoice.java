@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the commit at which an H2 file is opened. H2 stores each commit as a {@linkplain H2Chunk
- * chunk}. A chunk includes a <i>layout</i>, which lists the earlier chunks. It also stores the
- * position at which H2 expects to write the next chunk, called the <i>predicted</i> position.
+ * chunk}. A chunk includes a <i>layout</i>, which lists the earlier chunks with their positions and
+ * timestamps. A chunk also stores the position at which H2 expects to write the next chunk, called
+ * the <i>predicted</i> position.
  *
  * <p>Usually no search is needed. After a crash, the list of {@link UnsyncedWrites} identifies the
  * newest complete chunk. After a normal stop, the file header points to that chunk.
@@ -24,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * is lost, or if the file is truncated. The search starts from two chunks: the chunk to which the
  * header points, and the last chunk in the file. It then follows their successors. User text in a
  * row can look exactly like a chunk, but a user cannot know when H2 wrote the real chunks. So the
- * search accepts a candidate only if its layout correctly states the position of another chunk in
- * the file and the time, to the millisecond, at which that chunk was written.
+ * search accepts a candidate only if its layout lists another chunk of the file with the correct
+ * position and the correct timestamp, to the millisecond.
  *
  * <p>An earlier crash can have left torn (partly written) commits in the file. The search
  * recognizes them because their timestamps are older than those of the commits written after that
@@ -77,10 +78,10 @@ final class H2CommitChoice {
       throw new DamagedFileException(
           "the file has " + layout.size() + " bytes but contains no tables");
     }
-    // Report damage if the chosen commit lacks a chunk that it needs, or if the search could not
-    // use the newer commit to which the header points. Do not fall back to an older commit that may
-    // be intact. H2 would then treat the space of all later commits as free and overwrite it,
-    // although perhaps only one bit of their data is damaged.
+    // Report damage in two cases. Either the chosen commit lacks a chunk that it needs, or the
+    // header points to a newer commit that is still in the file but is unusable. Do not fall back
+    // to an older commit that may be intact. H2 would then treat the space of all later commits as
+    // free and overwrite it, although perhaps only one bit of their data is damaged.
     if (!liveChunks().allMatch(layout::isAtListedPosition)
         || (named != null && best.version < Math.min(named.version, maxVersion))) {
       throw new DamagedFileException("a part of the newest commit is missing or damaged");

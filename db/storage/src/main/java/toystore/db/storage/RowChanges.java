@@ -30,9 +30,9 @@ import toystore.db.log.Checksum;
  *
  * <p>Only the writer thread may use an instance.
  *
- * <p>{@code TRUNCATE} bypasses the constraint. While the constraint is registered, H2 also cannot
- * drop the table or add a column to it. So only schema scripts may do these three things, because
- * they run before the constraint is registered.
+ * <p>Only schema scripts, which run before the constraint is registered, may truncate the table,
+ * drop it or add a column to it. {@code TRUNCATE} would bypass the constraint, and H2 cannot drop
+ * the table or add a column while the constraint is registered.
  */
 final class RowChanges extends ConstraintCheck {
   private static final String UPDATE =

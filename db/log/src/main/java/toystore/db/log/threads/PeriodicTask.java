@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  * Background work that a node repeats, with uniform handling of failures. Thread-safe.
  *
  * <p>If a run throws an exception, the task logs a warning (at most once a minute) and runs again
- * at the next scheduled time. The task does the same if the operating system refuses to start a
- * thread. Any other {@link Error} halts the node.
+ * at the next scheduled time. The task does the same after an {@link OutOfMemoryError}, with which
+ * the JVM reports that the operating system has refused to start a thread. Any other {@link Error}
+ * halts the node.
  *
  * <p>There are two ways to use a task. {@link #start} runs the work on a new thread. Alternatively,
  * the owner of the task has its own timer, and calls {@link #run} for each run.

@@ -49,8 +49,9 @@ public final class OwnerOnlyFile {
   }
 
   private static void giveTo(UserPrincipal owner, Path file) throws IOException {
-    // Do not follow symbolic links. Another process of the directory's owner could replace the file
-    // with a link to a file of root, and this method would then give away root's file.
+    // Do not follow symbolic links, because this process may run as root. The directory's owner
+    // could replace the file with a link to one of root's files, and this method would then make
+    // that user the owner of root's file.
     FileOwnerAttributeView view =
         Files.getFileAttributeView(file, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS);
     if (view.getOwner().equals(owner)) {
