@@ -21,8 +21,9 @@ final class LinkDirection {
    *
    * <p>A cut holds bytes back, and can be set to deliver them only after an extra delay when it has
    * ended ({@link LinkConditions#cutWithExtraDelay}). Between the replicas of one group, this extra
-   * delay is skipped, so that the group recovers at once. A leader that was cut off can then become
-   * the leader again before it receives the old messages from nodes outside its group.
+   * delay is skipped, so that the group recovers at once. This lets experiments test a difficult
+   * case: a leader that was cut off becomes the leader again, and only then receives the old
+   * messages from nodes outside its group.
    *
    * @param withinGroup whether A and B are replicas of the same group
    */

@@ -173,9 +173,10 @@ record ExtraStageChecks(GradedStore store) {
         return new Survivors(reads.missingOrders(), false);
       }
       if (reads.anyOrderReturned()) {
-        // Send a purchase to find out whether the store is available. Use a quantity that no
-        // earlier order has. If the store has lost an order and reuses its number, the new order
-        // then cannot be mistaken for the lost one.
+        // Some orders are still missing. They count as lost only if the store is evidently
+        // available, so send a purchase to test that. Use a quantity that no earlier order has. If
+        // the store reuses the number of a lost order, the new order then cannot be mistaken for
+        // the lost one.
         Buy buy = new Buy(sales.getFirst().order().name(), StockBudget.MOST_UNITS + 1);
         var _ = client.ask(buy, ANYTHING, store.shortWait());
       }

@@ -315,8 +315,8 @@ record GradedStore(
 
   /**
    * Returns a sixth of the wait limit. The grader uses this shorter limit when it waits for
-   * something that it may never see, even in a correct store. An example is the catch-up of a
-   * restarted replica.
+   * something that may not happen even in a correct store. For example, it waits for a restarted
+   * replica to catch up, but a correct replica may catch up only when it gets its next order.
    */
   Duration shortWait() {
     return waitLimit.dividedBy(6);

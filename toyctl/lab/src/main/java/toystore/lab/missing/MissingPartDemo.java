@@ -106,9 +106,10 @@ public final class MissingPartDemo {
     try {
       missing.writeChangesTo(changes);
       // Disable the mechanism at once, unless it is the quorum rule, by which a commit needs a
-      // majority. That rule is disabled just before the fault. Without the rule, any change of
-      // leader can leave the old leader with committed entries that the other replicas never
-      // accept. On a busy machine, the leader could change while the store is still starting.
+      // majority. Without that rule, any change of leader can damage the store: the old leader may
+      // have committed entries that the other replicas never accept. On a busy machine, the leader
+      // can change while the store is still starting. So the quorum rule is disabled only just
+      // before the demo injects its fault.
       if (missing != MissingPart.QUORUM) {
         ChangedFile.disableMethodsIn(changes);
       }

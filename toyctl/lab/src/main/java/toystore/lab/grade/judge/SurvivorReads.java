@@ -57,13 +57,13 @@ public record SurvivorReads(StageHistory history, List<Sale> sales, List<String>
    * One successful request before the query and one after it must show that they were available.
    *
    * <p>A successful purchase always shows this, because a cache cannot answer a purchase. A
-   * successful query of an older order usually does not, because a cache in the front end might
-   * have answered it.
+   * successful query of an older order could have been answered by a cache in the front end, so it
+   * counts only if a cache can be ruled out.
    *
-   * <p>The exception is the case in which the grader has read this sale's order before the kill. A
-   * cache that still had the older order would then have this newer order too, and the query for
-   * the newer order would have succeeded. That query failed, so a replica must have returned the
-   * older order.
+   * <p>A cache is ruled out if the grader has read this sale's order before the kill, which would
+   * have put that order into the cache too. The grader assumes that a cache drops older orders
+   * first. So a cache that still had the older order would also have answered the query for this
+   * sale's order, but that query failed.
    */
   private Optional<GradeFinding> missing(Sale sale) {
     Stream<Call> earlier =

@@ -234,8 +234,8 @@ final class ShellProcess implements AutoCloseable {
       LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
       // The wrapper script has the MARK variable too, so killing all processes with that variable
       // would kill the wrapper. First give the wrapper up to half of the time limit to kill the
-      // process group and exit. On systems that do not expose the environment of processes, the
-      // grader depends on the wrapper for this.
+      // process group and exit. This matters on systems that do not expose the environment of
+      // processes, because the search for MARK finds nothing there.
       if (!isRunning() || deadline.left().compareTo(END_LIMIT.dividedBy(2)) < 0) {
         ProcessHandle.allProcesses().filter(this::isMarked).forEach(started::add);
         started.removeIf(each -> !ProcessLiveness.isAlive(each));
