@@ -78,10 +78,11 @@ final class ProductEditor {
       gate.await(this::checksSetupRisks, () -> "one runs an older version or does not answer");
     }
     // If ownKey is true, the request is recorded under an id that is derived from both the
-    // idempotency key and the user's name, so that different users can use the same key. Older
-    // releases do not support these ids. A store has journal records only once all its replicas
-    // support them, so the state machine looks up retries under these ids only after it has applied
-    // the first journal record. Until then, ownKey stays false.
+    // idempotency key and the user's name, so that different users can use the same key. Replicas
+    // of older releases do not support such ids. The first journal record proves that no such
+    // replica is left, because a store writes journal records only after all replicas are upgraded.
+    // So the state machine recognizes a retry by such an id only after it has applied that record,
+    // and ownKey must stay false until then.
     boolean ownKey =
         identified
             && KeyIds.isShared(request.id())

@@ -23,8 +23,9 @@ final class TransferPreparation implements LeadershipListener {
   private static final System.Logger LOG = System.getLogger(TransferPreparation.class.getName());
 
   /**
-   * The time after which a transfer is considered abandoned if the Raft engine has not called
-   * {@link #readyForTransfer} again.
+   * The time after which a transfer is considered abandoned. The Raft engine calls {@link
+   * #readyForTransfer} repeatedly while it wants to transfer the leadership, and this time counts
+   * from its last call.
    */
   static final Duration ABANDONED_AFTER = Duration.ofSeconds(2);
 

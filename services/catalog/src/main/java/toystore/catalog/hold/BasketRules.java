@@ -182,10 +182,11 @@ public final class BasketRules {
     if (problem != null) {
       return denied(problem);
     }
-    // A basket that was held before must not be held again. The caller has checked the holds of its
-    // lines, but that is not enough: the holds of an unused basket can be released one by one, in
-    // any order. So also check the holds of its pools. If one of them is open or has ended, the
-    // basket was held before.
+    // A basket must not be held a second time. The caller has checked this for the holds of the
+    // basket's lines. Each pool of the basket has a separate hold, so check these holds too: if one
+    // of them is open or has ended, the basket was held before. (The holds of a basket need not end
+    // together. If no journal record uses the basket, they can be released one by one, in any
+    // order.)
     for (int i = basket.lines().size(); i < demand.needs().size(); i++) {
       UUID id = CheckoutIds.line(basket.holdId(), i);
       if (inventory.openHold(id) != null || HoldRules.hasEnded(inventory, id)) {

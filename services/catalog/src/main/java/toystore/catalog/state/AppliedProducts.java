@@ -171,8 +171,10 @@ public final class AppliedProducts {
   }
 
   /**
-   * Returns the time at which the next sale opens, or empty if no sale opens at or before {@code
-   * wallMs}.
+   * Returns the earliest opening time among the sales that have not opened yet, or empty if there
+   * is none up to {@code wallMs}.
+   *
+   * @param wallMs how far to look ahead, as a time of the wall clock
    */
   public OptionalLong nextOpening(long wallMs) {
     synchronized (lock) {

@@ -500,7 +500,10 @@ public final class CatalogStateMachine {
     return new CatalogCommand.Result(List.of(), visible);
   }
 
-  /** Replaces the products, open holds and times of this replica with those of another replica. */
+  /**
+   * Replaces this replica's products, open holds and global values, such as the log time and the
+   * prune horizon, with the given state.
+   */
   void replace(LogPosition position, CatalogRowChange.Replaced whole, CatalogRowChange.Time time) {
     replaceRows(whole);
     logTimeMs = time.nowMs();
