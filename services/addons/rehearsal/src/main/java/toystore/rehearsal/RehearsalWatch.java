@@ -30,9 +30,9 @@ final class RehearsalWatch {
   static final Duration INTERVAL = Duration.ofMillis(100);
 
   /**
-   * The amount of extra timeout from which the machine counts as too slow for a rehearsal. {@link
-   * Patience} lengthens timeouts on an overloaded machine, so this extra time is a measure of the
-   * overload. It reaches this threshold at eight runnable threads per core, or after several long
+   * The threshold at which the machine counts as too slow for a rehearsal. On an overloaded
+   * machine, {@link Patience} adds extra time to timeouts, and this extra time is compared with the
+   * threshold. It reaches the threshold at eight runnable threads per core, or after several long
    * delays of threads or responses. A rehearsal alone causes neither.
    */
   static final Duration SLOW = Duration.ofMillis(1_200);

@@ -29,10 +29,11 @@ public final class TokenPoller implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofMillis(500);
 
   /**
-   * The pause between two polls while a client or an operator may be waiting for the next poll.
-   * That is the case after a failed poll and after a change of the tokens. It is also the case in a
-   * new store, until the order leader has copied the initial tokens from the hosts' token files
-   * into its Raft log.
+   * The pause between two polls while somebody may be waiting for the next poll. It is used in
+   * three cases. After a failed poll, clients need the lease to be renewed. After a poll that
+   * brought changed tokens, the operator's command waits until the next poll shows that this front
+   * end uses them. And in a new store, polls stay frequent until the order leader has copied the
+   * initial tokens from the hosts' token files into its Raft log.
    */
   private static final Duration SHORT_PAUSE = Duration.ofMillis(100);
 

@@ -241,8 +241,9 @@ public final class ToyStore implements AutoCloseable {
 
   /**
    * Returns the name, price and quantity of a product, or an empty result if no product has this
-   * name. The front end answers from its cache, unless the product uses a pool. The cache is never
-   * out of date.
+   * name. The front end answers from its cache, unless the product uses a pool. The answer is never
+   * out of date, unless the store has the setting {@code cache.serve-stale} turned on and its
+   * catalog is down.
    */
   public Optional<ProductSummary> productSummary(String name) throws InterruptedException {
     return find(productPath(name), ProductSummary.class);

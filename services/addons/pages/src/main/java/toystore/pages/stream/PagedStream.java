@@ -56,9 +56,10 @@ record PagedStream(
    * Validates a client's cursor by reading one event, before the stream begins and while an error
    * status can still be sent. Replaces the cursor "now" with the cursor after the newest event.
    *
-   * <p>The event is discarded, so this read does not wait for room in the memory budget. The read
-   * waits at {@code longPages} only if the cursor is "now" or null. These two cursors are costly,
-   * because the source has to search for the position that they stand for.
+   * <p>The event is discarded, so this read does not wait for room in the memory budget. The limit
+   * {@code longPages} applies to the read only if the cursor is "now" or null (the first event).
+   * These two cursors are costly, because the source has to search for the position that they stand
+   * for.
    */
   Start check(@Nullable String after) throws Exception {
     boolean now = "now".equals(after);
