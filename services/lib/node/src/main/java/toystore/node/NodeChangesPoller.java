@@ -153,9 +153,10 @@ final class NodeChangesPoller implements AutoCloseable {
    * of the same role on each host. The two replicas have the same history if their Raft groups have
    * the same id, or began with the same id (see {@link Founding}).
    *
-   * <p>Order replicas are compared if possible, because a restore of the catalog alone changes only
-   * the id of the catalog's group. Returns true if there is nothing to compare, for example because
-   * this host has no Raft log and therefore no history yet.
+   * <p>Order replicas are compared if possible, because the catalog's ids can mislead. A restore of
+   * the catalog alone gives the catalog's group a new id, although the history of the orders
+   * continues. Returns true if there is nothing to compare, for example because this host has no
+   * Raft log and therefore no history yet.
    */
   private boolean hasSameHistory(NodeCaller caller, String otherHost)
       throws IOException, InterruptedException {

@@ -60,7 +60,7 @@ public final class RehearsalCopy implements AutoCloseable {
   private final Path data;
   private final RealRequests realRequests;
 
-  // The lock of this object guards the other fields.
+  // The lock of this object guards the following fields.
   private @Nullable Thread thread;
   private int portBase;
   private boolean ending;

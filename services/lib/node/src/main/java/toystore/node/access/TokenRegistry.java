@@ -46,7 +46,7 @@ public final class TokenRegistry {
   private volatile long leaseEnd;
   private volatile CountDownLatch renewal = new CountDownLatch(1);
 
-  // The lock of this object guards the other fields.
+  // The lock of this object guards the following fields.
   /**
    * The tag with which the order leader identifies its current list of tokens, or an empty string
    * before the takeover.
@@ -186,8 +186,8 @@ public final class TokenRegistry {
         // time.
         warn("the changed access tokens are not used: " + e);
       } catch (IOException e) {
-        // A file is damaged, so drop the tokens of this host's token file. A revoked token must not
-        // stay valid only because another line is damaged.
+        // A file is damaged, so drop the tokens of this host's token file. Keeping the tokens from
+        // the last read would be unsafe, because one of them may have been revoked since then.
         warn("the access tokens in this host's files are not used: " + e.getMessage());
         fileTokens = List.of();
         changeTimes = times;

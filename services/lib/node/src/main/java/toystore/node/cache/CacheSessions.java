@@ -91,9 +91,10 @@ public class CacheSessions {
    * catalog starts or stops leading. Front ends learn from their next renewal that their session
    * has ended.
    *
-   * <p>The ended sessions still receive invalidations, because a catalog that has just lost its
-   * leadership may still have to answer pending purchases. Each change of a product waits until
-   * every session has acknowledged the invalidation or its lease has expired.
+   * <p>The ended sessions still receive invalidations, because their front ends may still answer
+   * from their caches. A catalog that has just lost its leadership may have pending purchases,
+   * which change products. It answers these purchases only when every session has acknowledged the
+   * invalidation or its lease has expired.
    */
   public synchronized void close() {
     open = false;

@@ -117,8 +117,9 @@ public final class ApiResponses {
     byte[] body =
         ErrorResponses.withRefusal(
             ErrorFormat.encode(problem, error, request.headers(), response.headers()), error);
-    // Reserve memory only for the refusal of a sale, whose body can list every line of a basket.
-    // The body of any other error is about as long as its request.
+    // Reserve memory only for the refusal of a sale. Its body can list every line of a basket, and
+    // so be much longer than the request. The body of any other error is about as long as its
+    // request.
     int reserved = error instanceof ApiException e && e.refusal() != null ? body.length : 0;
     if (!MemoryBudget.SENDING.tryReserve(reserved)) {
       sendProblem(request, response, new ApiProblem(503, NO_MEMORY));

@@ -330,9 +330,10 @@ public final class NodeRoutes {
    * Wraps the handler of a write, so that an interrupt closes the connection without a response.
    * The interrupted write may already be on its way to a leader, and may still take effect.
    *
-   * <p>An error response would mislead the client. If the client retried at another front end and
-   * was refused there, it would take that refusal as final. If its first attempt got no response at
-   * all, the client reports the outcome as unknown instead.
+   * <p>An error response would mislead the client. Suppose that the client retries at another front
+   * end, and is refused there. If its first attempt got an error response, the client takes that
+   * refusal as final, although the first attempt may still succeed. If its first attempt got no
+   * response, the client correctly reports the outcome as unknown.
    */
   private static Handler unansweredIfInterrupted(Handler handler) {
     return (request, response) -> {

@@ -20,9 +20,9 @@ import toystore.settings.Role;
  * for the status of the store are ignored, because monitoring tools send them all the time.
  * Thread-safe.
  *
- * <p>For example, a web page that polls products once a second makes the rehearsal pause for a
- * third of its time. Buyers who poll without a break cause one long pause, which ends the
- * rehearsal.
+ * <p>A pause lasts until at least 250 ms after the last request. For example, a web page that polls
+ * products once a second makes the rehearsal pause for about a third of its time. Buyers who poll
+ * without a break cause one long pause, and the rehearsal then gives up.
  */
 public final class RealRequests implements Filter {
   /**

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * an encoded slash for the end of the segment, remove everything after a semicolon, resolve {@code
  * ..}, and fail for characters that browsers do not encode, such as {@code [}.
  *
- * <p>With Helidon's rules, a client could bypass a proxy that blocks a path.
+ * <p>Helidon's rules would also let a client reach a path that a reverse proxy blocks. The client
+ * would send a path that the proxy allows, and Helidon would turn it into the blocked path.
  */
 final class RoutePath implements PathMatcher {
   private static final Pattern PARAMETER = Pattern.compile("\\{(\\w+)}([^{]*)");

@@ -37,7 +37,7 @@ public final class Entrance {
   private final Duration maxWait;
   final LongSupplier clock;
 
-  // The lock of this object guards the other fields.
+  // The lock of this object guards the following fields.
   private final Queue<CompletableFuture<Boolean>> waiting = new ArrayDeque<>();
   private int inside;
 
@@ -53,9 +53,11 @@ public final class Entrance {
 
   /**
    * Whether a wait has timed out since the queue was last empty. While this is true, a new sale is
-   * refused at once if the queue is longer than {@link #maxWaiting}. While it is false, every new
-   * sale may wait, because {@link #maxWaiting} may be far too low: a JVM that has just started soon
-   * gets several times faster. Refusing sales so early would only waste CPU time.
+   * refused at once if the queue is longer than {@link #maxWaiting}.
+   *
+   * <p>While this is false, every new sale may wait, because the estimate in {@link #maxWaiting}
+   * may be far too low. A newly started JVM becomes several times faster as it warms up. Refusing
+   * sales that would still have got a slot in time would only waste CPU time.
    */
   private boolean waitTimedOut;
 

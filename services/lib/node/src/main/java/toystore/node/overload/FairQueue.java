@@ -138,8 +138,11 @@ public final class FairQueue<T> {
    * a batch of limited size.
    *
    * <p>If the next item does not fit into that batch, it stays in the queue, and no other item may
-   * overtake it. Otherwise, a trickle of small items could keep a large item out of every batch. An
-   * item does not get this priority if the item that was served last came from the same size class.
+   * overtake it. Otherwise, a trickle of small items could keep a large item out of every batch.
+   *
+   * <p>There is one exception: the item may be overtaken if the item that was served last came from
+   * the same size class. So a small item that arrives meanwhile need not wait for a second large
+   * item in a row.
    *
    * @param dropped receives the unwanted items that were ahead of the result. They are removed too,
    *     but do not count as served for their size class or subject

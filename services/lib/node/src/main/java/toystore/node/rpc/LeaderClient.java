@@ -346,9 +346,10 @@ public final class LeaderClient {
 
   /**
    * Returns whether this node can still reach a leader. This method requests the status of the
-   * known leader, and waits up to {@code patience} for the answer. So, unlike with {@link
-   * #findLeader}, a leader that is merely slow still counts as reachable. If the leader's process
-   * has ended, the request fails at once, and this method searches for a new leader.
+   * known leader, and waits up to {@code patience} for the answer. So a leader that is merely slow
+   * still counts as reachable, whereas {@link #findLeader} would miss it because of its short
+   * timeout. If the leader's process has ended, the request fails at once, and this method searches
+   * for a new leader.
    */
   public boolean stillReachesLeader(Duration patience) throws InterruptedException {
     if (System.nanoTime() - answeredNanos < FRESH_ANSWER.toNanos()) {
