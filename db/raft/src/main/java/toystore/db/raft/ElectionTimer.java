@@ -39,8 +39,8 @@ final class ElectionTimer implements Closeable {
   private final Thread thread;
   private volatile boolean closed;
 
-  // Only the timer's thread uses the fields below. waitedAfterPause is true if the last check was
-  // skipped because this process had been paused.
+  // Only the timer's thread uses the fields below. waitedAfterPause is true if that thread skipped
+  // its last check because it had woken late.
 
   private boolean waitedAfterPause;
   private long knownTerm;

@@ -14,8 +14,8 @@ import toystore.db.log.Member;
  *
  * <p>A member can skip log entries by installing a state, that is, by fetching data from another
  * member. It then does not know the member lists in the skipped entries. An <i>unknown list</i>,
- * which has no members, marks this gap. The unknown list is the last list until another member has
- * supplied the real list.
+ * which has no members, marks this gap. While an unknown list is the last list, the member does not
+ * know who belongs to the group, and must ask another member for the real list.
  *
  * @param lists the lists, ordered by their log positions; at least one
  */

@@ -10,9 +10,10 @@ import toystore.db.raft.core.MemberHistory;
 import toystore.db.raft.core.MemberListCodec;
 
 /**
- * The file that stores the members of the group to which a Raft log belongs. Without this file, a
- * change of the members in the settings could split a group into two groups that both continue the
- * same log. It is a text file with a checksum. Each write replaces the whole file atomically.
+ * The file that stores the members of the group to which a Raft log belongs. If only the settings
+ * listed the members, an edit of the settings could split a group into two groups that both
+ * continue the same log. The file contains text with a checksum. Each write replaces the whole file
+ * atomically.
  */
 public final class MembersFile {
   public static final String NAME = "raft-members";

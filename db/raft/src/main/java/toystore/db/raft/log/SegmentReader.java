@@ -315,9 +315,9 @@ final class SegmentReader {
    * entries that this reader has read.
    */
   SegmentReader copy() throws IOException {
-    // If the original segment has no secret, the copy gets a new secret. The copied sync marks are
-    // not masked with that secret, so readers ignore them. This is harmless, because the next mark
-    // that is appended reports the same entries as durable.
+    // A segment from a release before 1.3.0 has no secret, so its copy gets a new secret. The
+    // copied sync marks are not masked with that secret, so readers ignore them. This is harmless,
+    // because the next mark that is appended reports the same entries as durable.
     long next = secret == SyncMark.NO_SECRET ? SyncMark.newSecret() : secret;
     byte[] header = LogEntry.segmentHeader(base.term(), base.index(), next).encoded();
     ByteBuffer copy = ByteBuffer.allocate(MAGIC.length + header.length + index.end() - start);

@@ -87,9 +87,9 @@ final class TornTail {
   }
 
   /**
-   * Returns whether some bytes before this offset appear never to have been written. That is so if
-   * the last non-zero byte of the file comes too early to reach the offset, or if a whole sector
-   * between the last valid record and the offset contains only zeros.
+   * Returns whether some bytes before the offset {@code end} appear never to have been written.
+   * That is so in two cases: the file contains only zeros from some point before {@code end} on, or
+   * a whole sector between the last valid record and {@code end} contains only zeros.
    */
   private boolean lacksBytesBefore(int end) {
     return dataEnd < end || losesSectorBefore(end);

@@ -24,8 +24,8 @@ import toystore.db.raft.core.MemberListCodec;
  * members, because majorities of two different lists may have no member in common.
  *
  * <p>The greeting contains the receiver's name because a member's address in the settings may be
- * wrong. Without this check, a leader could reach the same follower under two names, and count that
- * follower's acknowledgements twice.
+ * wrong. If the receiver did not check this name, a leader could reach the same follower under two
+ * names, and count that follower's acknowledgements twice.
  *
  * @param group the id of the sender's group
  * @param members the sender's first and last member lists
