@@ -312,9 +312,9 @@ final class SimulatedMember {
 
   /**
    * Passes a changed member list to the linearizable reads that wait on this leader, and returns
-   * the reads that the change completes. A read waits until a majority has confirmed that this
-   * member still leads. The confirmations that a read already has may be a majority of the new
-   * list.
+   * the reads that can now complete. A read waits until a majority of the members has confirmed
+   * that this member still leads. A change of the list can end that wait, because the members that
+   * have already confirmed may form a majority of the new list.
    */
   List<SimulatedReads.Read> adaptReads() {
     if (!isLeader() || membersOfReads.equals(raft.members())) {

@@ -342,8 +342,9 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
       }
       var _ = cluster.stop(names(), true, Deadline.in(STOP_TIMEOUT));
       // A running replica writes an alarm into its log file if it finds that its data differ from
-      // those of the majority. Print a warning for each such log file. Otherwise a false alarm
-      // would go unnoticed, because the experiment only compares the replicas at its end.
+      // those of the majority. Print a warning for each such log file. An experiment detects a real
+      // difference when it compares the replicas at its end, but only this warning reveals an alarm
+      // that was raised although the data were equal.
       for (String log : NodeLog.containing(NodeLog.directory(data), ReplicaHashes.ALARM)) {
         System.err.println("toyctl: " + log + " says that its node " + ReplicaHashes.ALARM);
       }
