@@ -35,9 +35,9 @@ public final class CheckoutSender implements AutoCloseable {
   private static final Duration MAX_PAUSE = Duration.ofMillis(100);
 
   /**
-   * The factor by which the size estimate of a request grows after an estimate that was too low.
-   * The leader reports this case by returning the request undecided, because it exceeds the
-   * leader's size limit for a batch.
+   * The factor by which a request's size estimate (see {@link #sizes}) is raised if it was too low.
+   * An estimate was too low if the leader returns the request undecided, because the request did
+   * not fit into the leader's size limit for a batch.
    */
   private static final int GROWTH = 8;
 
@@ -62,8 +62,9 @@ public final class CheckoutSender implements AutoCloseable {
   private final MemoryBudget memory = new MemoryBudget();
 
   /**
-   * The estimated size of requests in bytes, by checkout id or idempotency key. The estimates come
-   * from the leader's earlier answers.
+   * The estimated size of requests in bytes, by checkout id or idempotency key. This size includes
+   * the checkout to which a request refers. Only the leader has that checkout, so the estimates
+   * come from the leader's earlier answers.
    */
   private final KnownSizes<Object> sizes = new KnownSizes<>();
 

@@ -31,8 +31,9 @@ import toystore.sales.message.SalesCalls;
  */
 public final class RevenueReports {
   /**
-   * The maximum number of rows in one report. It is twice the maximum number of products in a
-   * store, so a report by product and a report for a single day always fit.
+   * The maximum number of rows in one report. A report has one row for each product, or for each
+   * product and day. The limit is twice the maximum number of products in a store, so a report by
+   * product and a report for a single day always fit.
    */
   static final int MAX_ROWS = 200_000;
 

@@ -60,10 +60,10 @@ public record CallOffFeature(JournalBook journal) implements OrderFeature {
   }
 
   /**
-   * Writes a new journal record for each call-off that was running when the backup was made. The
-   * catalog closes the pool when it applies that record. This is needed because the backup's
-   * journal can show that a call-off has begun, while the backup's catalog data still show the pool
-   * as open.
+   * After a restore, writes a new journal record for each call-off that was running when the backup
+   * was made. The catalog closes the pool when it applies that record. This is needed because the
+   * backup's journal can show that a call-off has begun, while the backup's catalog data still show
+   * the pool as open.
    */
   @Override
   public void continueRestore(JournalWriter writer) {

@@ -168,13 +168,14 @@ record CallOffReport(
     if (choice == null || earlier.isEmpty()) {
       return false;
     }
-    // Compare how the seller chooses to refund this product now with how earlier call-offs refunded
-    // it. If the seller chooses a fixed amount per ticket, one earlier refund of that amount is
-    // enough to count as the same choice.
+    // Compare the seller's present choice for this product with the choices of earlier call-offs.
+    // If the present choice is a fixed amount per ticket, it counts as unchanged if at least one
+    // earlier refund had that amount.
     //
-    // The other earlier refunds may only seem to differ. Release 1.2.0 did not record the seller's
-    // choice, so the survey infers it from the amount of each refund. But a ticket that was worth
-    // less than the chosen amount got a smaller refund.
+    // The other earlier refunds need not match, because the same choice can give smaller refunds: a
+    // ticket that is worth less than the chosen amount gets only its value. Release 1.2.0 did not
+    // record the choice, so the survey infers it from the amount of each refund, and mistakes such
+    // a smaller refund for a different choice.
     return choice.eachCents() != null
         ? !earlier.contains(choice)
         : earlier.stream().anyMatch(made -> !made.equals(choice) && !made.equals(Choice.CANCEL));

@@ -43,23 +43,26 @@ import toystore.sales.order.payment.Payments;
  * (docs/internals/design/tickets.md). The state in memory is only a cache: the journal has
  * everything that a new leader needs to continue.
  *
+ * <p>A call-off closes its pool in the catalog. After the call-off has finished, the seller can
+ * reopen the pool. Only the catalog records a reopening, and the journal does not.
+ *
  * <p>Each log entry contains the state of the call-off that the leader had read, and has no effect
  * if that state has changed. So a delayed entry can neither close a reopened pool nor change how
  * the seller has chosen to refund each product.
  *
- * <p>Before a call-off finishes, it waits until the catalog has no open holds on the pool, so that
- * it misses no sale in progress. This wait does not cover an exchange that reuses the seats of its
- * old tickets, because such an exchange needs no hold for those seats. So the replicas refuse an
- * exchange if the pool's call-off is still running, or if the call-off began after the leader had
- * asked the catalog for the exchange's units. After an older, finished call-off, the catalog itself
- * refuses exchanges until the pool is reopened. So the order log never needs to record a reopening.
+ * <p>A call-off must not miss a sale that is in progress. So before it finishes, it waits until the
+ * catalog has no open holds on the pool. But an exchange can reuse the seats of its old tickets,
+ * and then has no hold on the pool to wait for. So the replicas refuse an exchange if the pool's
+ * call-off is still running, or if it began after the leader had asked the catalog for the
+ * exchange's units. If the call-off is older and has finished, the replicas need not know whether
+ * the pool was reopened: the catalog itself refuses the exchange while the pool is closed.
  *
- * <p>Three rules deal with lost data. First, if the catalog is rolled back to a state from before a
- * pool was reopened, it shows the pool as called off again. A later sale of that pool in the
- * journal reveals the reopening. When the catalog applies that sale, it clears the called-off
- * status, but keeps the pool closed (see {@code BasketRules}). Second, a restore writes a new
- * journal record for each running call-off, so that the catalog closes the pool again. Third, a
- * recovery of the catalog reads from the journal which pools are called off.
+ * <p>Three rules deal with lost data. First, a rollback of the catalog can lose a reopening, so
+ * that the pool is marked as called off again. If the catalog then applies a journal record that
+ * sells units of that pool, it concludes that the pool was reopened. It removes the mark, but keeps
+ * the pool closed (see {@code BasketRules}). Second, a restore writes a new journal record for each
+ * running call-off, so that the catalog closes the pool again. Third, a recovery of the catalog
+ * reads from the journal which pools are called off.
  */
 public final class CallOffService {
   /**
@@ -69,10 +72,13 @@ public final class CallOffService {
   private static final Duration WORK = Duration.ofSeconds(2);
 
   /**
-   * How long a new call-off searches the orders before it closes the pool early (see {@link
-   * CallOffPlan#closesEarly}). The search then continues while the pool is closed. It finds the
-   * products that have sold units of this pool but do not use the pool any more. The seller must
-   * choose how to refund those products too.
+   * How long a new call-off searches the pool's orders before it may close the pool with the search
+   * unfinished (see {@link CallOffPlan#closesEarly}). The search then continues while the pool is
+   * closed.
+   *
+   * <p>The search comes first because the seller must choose a refund for every product that has
+   * sold units of the pool. Some of these products may have stopped using the pool, and can be
+   * found only through their orders.
    */
   private static final Duration SEARCH_BEFORE_CLOSE = Duration.ofMillis(200);
 

@@ -171,8 +171,9 @@ public final class NeededOrders {
         return "'" + use.name() + "', which counts as over only a week after its beginning";
       }
     }
-    // A ticket that uses no pool with a limited quantity is admitted under its product's name.
-    // There is no evening's starting time to check then, so use the time at which the sale closes.
+    // If a ticket uses no pools, or only pools with unlimited stock, its door is its product
+    // instead of a pool. Such a ticket is for no evening with a starting time. So check when the
+    // sale of the product, or of one of its pools, closes.
     return doors.contains(new PoolUse(order.product(), 1))
             && (isRecent(closes.get(order.product()))
                 || order.uses().stream().anyMatch(use -> isRecent(setup(use.name()).closesAtMs())))

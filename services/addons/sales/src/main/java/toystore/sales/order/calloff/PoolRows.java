@@ -36,8 +36,8 @@ final class PoolRows {
   /**
    * Updates the copy to the current state of the catalog.
    *
-   * @param resolveOldHolds if true, the catalog asks the order leader sooner than usual whether its
-   *     older open holds were used
+   * @param resolveOldHolds whether the catalog should hurry to settle its older open holds. It then
+   *     asks the order leader sooner than usual whether these holds were used
    * @throws ApiException with status 404 if the catalog has no such pool
    */
   void refresh(boolean resolveOldHolds, Deadline deadline) throws IOException {

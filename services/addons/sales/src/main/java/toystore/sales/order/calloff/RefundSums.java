@@ -24,11 +24,13 @@ record RefundSums(long orders, long tickets, Paid parts, long owedCents) {
     RefundRow row = requireNonNull(made.refund());
     Paid parts = row.parts();
     if (parts != null) {
-      // The payer in this record may differ from whoever took the order's money. A call-off
-      // recognizes its refunds by a label in their field "once", but a client can put the same
-      // label on its own refund, with any payer. So if the shop took none of the order's money,
-      // count all refunded money as the staff's part. That part is owed to the buyer unless staff
-      // have already paid it.
+      // "parts" says how much of the refund the shop pays, and how much staff pay. The staff's
+      // amount is owed to the buyer unless staff have already paid it.
+      //
+      // If the shop took none of the order's money, the totals count all refunded money as the
+      // staff's, even if "parts" names the shop as a payer. That can happen if a client made the
+      // refund: a call-off recognizes its refunds only by a label in their field "once", and a
+      // client can put that label on a refund of its own, with any payer.
       boolean shopTook = requireNonNull(made.from().paid()).shop() > 0;
       long owed = row.payBack() || made.isOwed() ? parts.staff() : 0;
       return new RefundSums(

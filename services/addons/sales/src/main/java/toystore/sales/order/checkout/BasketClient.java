@@ -60,9 +60,10 @@ public final class BasketClient implements LeadershipListener {
   }
 
   /**
-   * Stops taking responsibility for the holds requested so far, because this leader may never learn
-   * whether they were used. The next call tells the catalog so. The catalog then asks the order log
-   * itself about these holds.
+   * Gives up tracking the holds that were requested so far, because this leader may never learn
+   * whether they were used. Normally the leader reports the outcome of each hold to the catalog.
+   * The next call tells the catalog to expect no report for these holds, and the catalog then asks
+   * the order replicas for their outcomes.
    */
   public void disownHolds() {
     ownsSinceNanos = System.nanoTime();
@@ -124,8 +125,8 @@ public final class BasketClient implements LeadershipListener {
         long from = appliedRecords;
         StockMove.Page moves = journal.moves(from < 0 ? end : Math.min(from, end), end);
         List<UUID> releases = released.stream().limit(MAX_RELEASES).toList();
-        // Send the requests for holds together with the last page of moves. If a move in that page
-        // has a large basket, send them in a further call instead, because two of the largest
+        // Send the requests for holds together with the last page of moves. But if a move in that
+        // page has a large basket, request the holds in a further call, because two of the largest
         // baskets do not fit into one message.
         boolean withHolds =
             !holds.isEmpty()

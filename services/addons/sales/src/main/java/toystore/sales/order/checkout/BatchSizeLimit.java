@@ -42,8 +42,8 @@ record BatchSizeLimit(Journal.View journal) {
     } else if (request instanceof CheckoutRequest.Cancel cancel) {
       bytes = Math.max(bytes, journal.bytesOfPlacing(cancel.order()));
     } else if (request instanceof CheckoutRequest.Exchange exchange) {
-      // Count the record that placed the old order twice. That record contains the order's list of
-      // pools, and the answer to an exchange repeats the list three times.
+      // The answer to an exchange lists the old order's pools three times, so it can be larger than
+      // the record that placed that order. To allow for this, add twice the record's size.
       bytes += 2 * journal.bytesOfPlacing(exchange.order());
     }
     if (request instanceof CheckoutRequest.Keyed keyed) {

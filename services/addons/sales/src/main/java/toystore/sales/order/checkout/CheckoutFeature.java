@@ -81,7 +81,8 @@ public final class CheckoutFeature implements OrderFeature {
 
   /**
    * Expires the next batch of reserved checkouts after a restore, so that none of them can ever be
-   * confirmed. Since the backup was made, the shop may have refunded the payment for any of them.
+   * confirmed. A confirm would be unsafe, because the shop may have refunded the checkout's payment
+   * after the backup was made.
    */
   @Override
   public void continueRestore(JournalWriter writer) {

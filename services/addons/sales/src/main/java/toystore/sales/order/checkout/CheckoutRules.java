@@ -212,8 +212,8 @@ public final class CheckoutRules {
 
   /**
    * Returns the products and pools whose limit per customer this checkout would exceed. A checkout
-   * without a customer needs no check, because the catalog holds a product or pool with a limit
-   * only for a basket that has a customer.
+   * without a customer needs no check: if any of its products or pools had such a limit, the
+   * catalog would have refused its hold.
    */
   public List<Refusal.Line> overLimit(CheckoutRow checkout, CheckoutStep.Held held) {
     return overLimit(checkout, held, null);

@@ -253,9 +253,9 @@ public final class CheckoutService {
     } else {
       BoughtOrder bought =
           Payments.inUnit(new FullOrders(journal).bought(order), journal, unitCents);
-      // If a part of the refund goes back by card, the refund rules must know who took the order's
-      // money. withPayment always adds that information, while addTo leaves it out for a plain sale
-      // of the shop.
+      // If a part of the refund goes back by card, the refund rules must know how much of the
+      // order's money the shop took, and how much staff took. withPayment always adds these amounts
+      // to the order, while addTo leaves them out for an ordinary online sale.
       attempt.takeFrom(
           attempt.request() instanceof CheckoutRequest.Cancel cancel && cancel.hasPartByCard()
               ? Payments.withPayment(bought, journal)

@@ -19,7 +19,7 @@ public interface Refunds {
    * Computes the result of cancelling the tickets that the request lists, and of refunding their
    * value. Changes nothing.
    *
-   * @return a {@link CheckoutAnswer.Refunded} without a time, or the refusal
+   * @return a {@link CheckoutAnswer.Refunded} whose timestamp is 0, or the refusal
    */
   CheckoutAnswer atValue(JournalBook journal, CheckoutRequest.Cancel cancel, BoughtOrder bought);
 }

@@ -43,9 +43,9 @@ public final class NewRequests {
 
   /**
    * The memory limit for the distinct baskets of all queues, in the units of {@link
-   * WantedBasket#weight}: about 25 MB. A queue may add a basket only if it then uses no more memory
-   * than remains free under this limit. So one queue cannot take all the memory from the other
-   * queues.
+   * WantedBasket#weight}: about 25 MB. No single queue may take all of this memory. So a queue may
+   * add a basket only if the queue's baskets then take no more memory than is still free under this
+   * limit.
    */
   static final long MAX_WEIGHT = 800_000;
 
@@ -94,8 +94,9 @@ public final class NewRequests {
   private final Set<String> behindOpenHolds = new HashSet<>();
 
   /**
-   * Limits the total size of the pools of this round's baskets. A refusal can list every pool of
-   * its basket, and all answers must fit into one message.
+   * Limits the bytes that lists of pools can take in this round's answers, which must all fit into
+   * one message. Each request is charged for the list of all pools that its basket uses, because
+   * the answer that refuses it may name all of them.
    */
   private final ByteBudget poolBytes = new ByteBudget();
 
@@ -142,9 +143,11 @@ public final class NewRequests {
                     || plan.remaining(pool) > 0
                     || plan.obstacle(pool) != null)
             .toList();
-    // This request is not willing to wait, so refuse it if waiting checkouts have priority. A
-    // pool's pace (its limit of turns per minute) may allow no turn at present. That blocks the
-    // request only if a waiting checkout could use the free units.
+    // This request is not willing to wait, but other checkouts wait for the pools in "busy". Refuse
+    // the request if the stock cannot be enough for it, or if a waiting checkout could use the free
+    // units and cannot get its turn in this round. A turn can be delayed by the pool's pace (its
+    // limit of turns per minute). But the pace alone does not block this request: if no waiting
+    // checkout can use the free units, the request may take them.
     for (Article pool : busy) {
       if (!stock.mayFit(demand)
           || (hasObstacle(pool) && !plan.isDue(pool))
@@ -170,11 +173,17 @@ public final class NewRequests {
    * Returns the pools whose waiting checkouts have priority over this request. Normally these are
    * all pools that have a queue and that the request's products use.
    *
-   * <p>An exchange is a special case, because its new tickets can reuse the units of its old
-   * tickets. Even if it needs no additional unit of the pool with the queue, it can take a seat of
-   * another evening, which a waiting checkout may want. So an exchange may bypass the queue only
-   * under two conditions. The new product must need no additional unit of any pool, and enough of
-   * the product's own stock must remain for the waiting checkouts.
+   * <p>An exchange can be an exception, because its new tickets can reuse the seats of its old
+   * tickets. It bypasses a queue if it takes nothing that the waiting checkouts could need. For
+   * that, each of its new products that uses the queue's pool must meet two conditions.
+   *
+   * <p>First, the exchange needs no additional seat of any of the product's pools. This includes
+   * pools without a queue, because a waiting checkout may want a pass, which needs seats of several
+   * evenings at once.
+   *
+   * <p>Second, enough of the product's own stock remains for the checkouts that wait for the same
+   * product. A product has this stock in addition to the seats of its pools, and each ticket needs
+   * a unit of it.
    */
   private Set<Article> queuesAhead(Demand demand) {
     Set<String> further =

@@ -104,8 +104,9 @@ final class PlannedRound {
       }
     }
     // If a planned step was left out, expire no waiting checkout in this round, because an expiry
-    // can depend on that step. For example, a planned turn in one queue can bring a customer to a
-    // limit per customer. The plan then expires the same customer's checkout in another queue.
+    // can depend on that step. For example, a customer waits in two queues, and the plan gives the
+    // first checkout its turn. If the second checkout would then exceed a limit per customer, the
+    // plan expires it. Without the first turn, that expiry would be wrong.
     List<Long> ends = complete ? plan.ends() : List.of();
     QueueRound.Outcome outcome =
         ends.isEmpty() && steps.isEmpty()

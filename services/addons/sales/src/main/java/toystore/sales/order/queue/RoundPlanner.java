@@ -32,10 +32,11 @@ import toystore.sales.order.checkout.CheckoutBook;
  * checkouts expire, and which get their turn. {@link NewRequests} then decides the new requests.
  * Neither class accesses storage or network directly.
  *
- * <p>When a sale closes, the leader marks all its waiting checkouts to expire. Expiring them takes
- * several rounds for a long queue. If the seller reopens the sale meanwhile, the marked checkouts
- * still expire. The marks are only in the leader's memory. So if a failover also happens in those
- * seconds, the remaining checkouts keep waiting for the reopened sale.
+ * <p>When a sale closes, the leader marks all the sale's waiting checkouts for expiry. Expiring
+ * them takes several rounds for a long queue. If the seller reopens the sale during these rounds,
+ * the marked checkouts still expire. But the marks are only in the leader's memory. So if there is
+ * both a reopening and a failover in those seconds, the checkouts that have not expired yet stay in
+ * the queue of the reopened sale.
  */
 public final class RoundPlanner {
 
@@ -174,9 +175,9 @@ public final class RoundPlanner {
         wish.lacks = null;
       }
       if (wish.prospect == WantedBasket.Prospect.ENDS) {
-        // This basket cannot be sold any more, for example because its sale has closed. Mark all
-        // checkouts that currently wait for it to expire. Expiring them can take several rounds,
-        // and the mark stays even if the seller puts the basket back on sale meanwhile.
+        // This basket cannot be sold any more, for example because its sale has closed. So mark its
+        // waiting checkouts for expiry. Expiring them can take several rounds, and the mark stays
+        // even if the seller puts the basket back on sale meanwhile.
         wish.endsBelow = revision + 1;
       } else if (wish.prospect == WantedBasket.Prospect.OPEN && !stillLacks(wish)) {
         candidates.add(wish);

@@ -148,8 +148,9 @@ public final class SharedRows {
   }
 
   /**
-   * Returns a token that identifies the current sale setups of all rows. It is replaced when a row
-   * is added, removed or retired, or gets another setup, but not when only the stock changes.
+   * Returns an object whose identity serves as the version of all rows' sale setups. The object is
+   * replaced when a row is added, removed or retired, or gets another setup, but not when only the
+   * stock changes.
    */
   Object setup() {
     return allSetups;

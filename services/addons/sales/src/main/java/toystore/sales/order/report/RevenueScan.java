@@ -110,8 +110,9 @@ final class RevenueScan implements UnitCounter {
   }
 
   /**
-   * Checks whether a range of days may include archived orders. If so, returns the first day that
-   * has none, and otherwise null.
+   * Checks whether a range of days may include archived orders. If so, returns the first day after
+   * the archived orders, which is the earliest day at which a range may begin. Otherwise returns
+   * null.
    */
   static @Nullable LocalDate firstDayIfArchived(
       OrderLog log, LogPrefix archived, SalesQuery range) {
@@ -125,12 +126,13 @@ final class RevenueScan implements UnitCounter {
 
   /**
    * Returns an upper bound for the time of the last archived order. The store does not keep the
-   * times of archived orders, so the bound is the earlier of two other times.
+   * times of archived orders. So this method takes two times that cannot be before that order, and
+   * returns the earlier one.
    *
-   * <p>One is the time of the first order that is not archived. The other is the time of the
-   * journal record that placed the last archived order or, if no record placed it, of the first
-   * record after that order. If a restore wrote that record, its time is ignored, because such a
-   * record only copies the time of an earlier record.
+   * <p>The first is the time of the first order that is not archived. The second is the time of the
+   * journal record that placed the last archived order. If no record placed that order, it is the
+   * time of the first record after the order. A record that a restore wrote is not used, because it
+   * only copies the time of an earlier record.
    */
   private static long archivedUntilMs(OrderLog log, long archived) {
     long firstKeptMs = required(log.lookup().byNumber(archived), archived).placedAtMs();

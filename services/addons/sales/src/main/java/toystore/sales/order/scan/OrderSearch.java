@@ -73,9 +73,8 @@ public record OrderSearch(
   }
 
   /**
-   * Finds the orders that certain journal records have placed. An index cursor selects these
-   * records. The function maps an order number to the first such order with that or a higher
-   * number.
+   * Maps an order number to the first order at or after it that was placed by one of the journal
+   * records that the index cursor {@code records} finds.
    */
   private static final class Placed implements LongUnaryOperator {
     private final Journal.View journal;

@@ -203,7 +203,7 @@ public final class RefundRules {
   /**
    * Divides a refund between the shop, staff and the free part, so that the money goes back the way
    * it came (promise P17 in docs/internals/correctness.md). The buyer gets no money for the free
-   * part, unless the request gives both the payer and the amount.
+   * part, unless the request itself specifies both who pays the refund and its amount.
    */
   private Paid divide(long cents) {
     Paid left = Payments.left(bought, journal, Long.MAX_VALUE);

@@ -60,8 +60,9 @@ public record TicketIndex(JournalBook journal) implements JournalRows.Index {
   }
 
   /**
-   * Returns whether a record with the number {@code firstRecord} or higher has changed this ticket,
-   * or has cancelled it by its number.
+   * Returns whether this ticket has a journal record with the number {@code firstRecord} or higher.
+   * A ticket's records are its admissions, undos and replacements, and a cancellation whose request
+   * listed the ticket's number.
    */
   boolean hasChanged(long order, int unit, long firstRecord) {
     return !journal.list(ofUnit(ofOrder(order), unit), firstRecord - 1, 1).isEmpty();

@@ -47,11 +47,13 @@ public final class TicketRepetition {
    *
    * <p>From the feature level {@link FeatureLevel#SAFE_RESCUES} on, repeating a lost replacement
    * gives the ticket the same code as the lost replacement did. Below that level, the ticket gets a
-   * different new code. If a request depends on the lost changes, they are repeated at once, even
-   * below that level. The level cannot rise while a host is down, and admissions must not wait for
-   * that host.
+   * different new code. So the repetition normally waits for that level.
    *
-   * @param logsOriginals returns whether the store has reached that feature level
+   * <p>But if a request, such as an admission, depends on the lost changes, they are repeated at
+   * once at any level. The request must not wait for the level, because the level cannot rise while
+   * a host is down.
+   *
+   * @param logsOriginals returns whether the store has reached the level {@code SAFE_RESCUES}
    */
   public TicketRepetition(
       OrderLog log, OrderProposer proposer, Path file, Callable<Boolean> logsOriginals) {

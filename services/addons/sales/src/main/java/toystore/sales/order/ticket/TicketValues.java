@@ -55,9 +55,10 @@ public final class TicketValues {
         left -= applyCancellation(journal, number);
       }
     }
-    // Lower the tickets' values until their sum does not exceed the unrefunded part of the order's
-    // total. Each pass divides the excess equally among the tickets that still have a value. A
-    // value cannot fall below 0, so some excess can remain for the next pass.
+    // The values can still add up to more than the unrefunded part of the order's total, for
+    // example if a cancellation refunded more than its tickets were worth. Lower the values until
+    // this excess is gone. Each pass divides the excess equally among the tickets that still have a
+    // value. A value cannot fall below 0, so some excess can remain for the next pass.
     for (long excess = sum() - left; excess > 0; excess = sum() - left) {
       IntStream.rangeClosed(1, order.quantity())
           .filter(unit -> of(unit) == 0)
