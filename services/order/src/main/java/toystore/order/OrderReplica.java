@@ -79,7 +79,8 @@ record OrderReplica(
 
   /**
    * Starts the replica's background work: the report of the orders that it missed while it was
-   * down, the scrub, and the building of missing index blocks. Also registers the metrics.
+   * down, the scrub, and the building of any missing parts of the search indexes over the orders
+   * and the journal. Also registers the metrics.
    */
   void startChecks(Node node) {
     OrderLog log = replica.state();

@@ -103,10 +103,10 @@ public interface JournalBook {
    * its lost changes; see {@link Loss}.
    *
    * <p>Both methods leave out a loss that was accepted before the store reached the feature level
-   * {@link FeatureLevel#SAFE_RESCUES}. Before that level, the store did not list accepted losses,
-   * so the operator had to redo the lost refunds by hand. A shop may redo the lost refunds of each
-   * loss that it finds in this list. If an old loss appeared here, its refunds could therefore be
-   * paid twice.
+   * {@link FeatureLevel#SAFE_RESCUES}. When a shop finds a new loss in this list, it may repeat the
+   * refunds that were among the lost changes. Before that level, the store did not list accepted
+   * losses, so the operator has already repeated those refunds by hand. If such an old loss
+   * appeared here, the shop could repeat them once more, and buyers would be paid twice.
    */
   default List<Loss> losses() {
     long listedFrom =

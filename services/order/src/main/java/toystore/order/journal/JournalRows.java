@@ -94,8 +94,8 @@ public record JournalRows(JournalRecord record, Map<UUID, Long> values, List<UUI
   }
 
   /**
-   * Estimates the memory that these rows need while they wait to be written to H2. The result is a
-   * multiple of the memory that one order needs.
+   * Estimates the memory that these rows need while they wait to be written to H2. The result is
+   * not in bytes: a weight of 1 stands for the memory that one order needs.
    */
   public int weight() {
     return record.bytes() / 100 + values.size() + lists.size();

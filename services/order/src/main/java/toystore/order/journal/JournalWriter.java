@@ -93,9 +93,8 @@ public final class JournalWriter {
    * Records either a detected rollback, which stops sales, or an operator's acceptance of the loss,
    * which resumes sales.
    *
-   * <p>A report of a rollback is ignored if sales are already stopped. It is also ignored if the
-   * store was restored, or a loss was accepted, between the detection of the rollback and this
-   * call.
+   * <p>A report of a rollback is ignored if sales are already stopped. It is also ignored if it is
+   * outdated: the store was restored, or a loss was accepted, after the rollback was detected.
    */
   public void noteLoss(WentBack.Report report) {
     if (report.loss().accepted()

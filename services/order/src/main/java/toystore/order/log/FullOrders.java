@@ -129,9 +129,9 @@ public final class FullOrders {
    * Returns the pool whose call-off caused a refund, or null if no call-off caused it. A call-off
    * puts a marker that identifies the pool into the field {@code once} of each of its refunds.
    *
-   * <p>A refund that is older than the pool's first call-off yields null, even if it has the same
-   * marker. The feed has already shown that refund without a call-off, and an event in the feed
-   * must not change afterwards.
+   * <p>Clients can also set {@code once}, so a refund that is older than the pool's first call-off
+   * may have the same marker. This method returns null for such a refund. The feed has already
+   * shown it without a call-off, and an event in the feed must not change afterwards.
    *
    * @param number the number of the refund's journal record
    */

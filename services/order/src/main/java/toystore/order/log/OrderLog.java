@@ -277,7 +277,8 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
 
   /**
    * Returns the next page for another replica that has missed orders. That replica first gets the
-   * journal records that it lacks, then the archived orders, and then the remaining orders.
+   * journal records that it lacks. It then gets the small rows that the store keeps in place of
+   * archived orders, and finally the full rows of the other orders.
    */
   public OrderPage missedAfter(OrderPage.Key known, int limit) {
     long number = known.orders() - 1;

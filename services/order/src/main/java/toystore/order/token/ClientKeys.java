@@ -25,12 +25,13 @@ import toystore.replica.StartupWait;
  * takeover, this class replaces the shared id by an id that is derived from the key and the
  * client's name.
  *
- * <p>If an order with the shared id already exists, a purchase keeps that id, so that a retry still
- * finds the order. After the takeover, the replicas reject each new order with a shared id, and the
- * front end repeats the purchase. So a key never has an order under both ids.
+ * <p>A key never has an order under both ids. If an order with the shared id already exists, a
+ * purchase keeps that id, so that a retry still finds the order. If a purchase with a shared id is
+ * still in progress at the takeover, the replicas refuse to place its order. The front end then
+ * repeats the purchase, which gets the client's own id.
  *
- * <p>The catalog likewise looks for both ids when it applies a change of products. Checkouts and
- * cancellations never use shared ids.
+ * <p>A change of products also gets its id from a key, and the catalog looks for both ids to
+ * recognise a repeated change. Checkouts and cancellations never use shared ids.
  */
 public final class ClientKeys {
   private static final String AGAIN = "keys now belong to their clients";

@@ -43,9 +43,9 @@ public final class TokenRoutes {
 
   /**
    * Runs work on the leader, and fails if the takeover has not happened yet. The takeover moves the
-   * access tokens from the hosts' files into the journal. It is checked before the leadership, so
-   * that even without a leader, a replica can tell the caller that the hosts' files are still in
-   * force.
+   * access tokens from the hosts' files into the journal. This method checks for the takeover
+   * before it checks that this replica leads. So even if the group has no leader, the caller learns
+   * that the hosts' files are still in force.
    */
   private <T> T afterTakeover(Callable<T> work) throws Exception {
     takeover.await(() -> service.table().takenOver(), service::obstacle);

@@ -129,7 +129,8 @@ public final class TokenService {
 
   /**
    * Repeats the revocations and replacements of tokens that were lost in a restore, so that a
-   * restore does not make an old token valid again.
+   * restore does not make an old token valid again. The restore has found these changes in the
+   * newer backups, and saved them in a file; see {@link EndedTokens}.
    */
   private void repeatLostRevocations() throws Exception {
     while (!ended.dueIn(table()).stream().allMatch(this::isLogged)) {
@@ -144,9 +145,9 @@ public final class TokenService {
 
   /**
    * Proposes a change that toyctl made locally on a front end's host, and that the front end has
-   * sent with its poll. If the change would add a token under a name that has been used before,
-   * only the change's id is recorded, and the change has no effect. Otherwise two clients with the
-   * same name would share their idempotency keys.
+   * sent with its poll. A token's name must not be used twice, because two clients with the same
+   * name would share their idempotency keys. So if the change would add a token under a name that
+   * has been used before, only the change's id is recorded, and the change has no effect.
    */
   private void proposeLocalChange(TokenChange change) throws Exception {
     changing.lockInterruptibly();

@@ -182,8 +182,8 @@ public final class TableIndex {
   /**
    * Passes the precomputed takings of the block that begins at row {@code from} to a counter. The
    * takings are the block's money, added up by way of payment; see {@link ByLabel}. Counts nothing
-   * if no block begins at that row, if the block has no index, or if its index also covers the row
-   * {@code end}.
+   * if no block begins at that row, or if the block has no index. Also counts nothing if the
+   * takings include rows outside {@code [from, end)}.
    *
    * @return the number of the first row that was not counted, which is {@code from} if nothing was
    *     counted

@@ -81,9 +81,8 @@ public final class LogTerms implements LeadershipListener {
   }
 
   /**
-   * Remembers the terms that began while this replica fetched a state instead of applying entries.
-   * {@code changes} are the row changes that were written to H2 for that state. Changes of other
-   * kinds are ignored.
+   * Adds the rows that {@link #skipped} has returned to the terms in memory, after they have been
+   * written to H2. {@code changes} may also contain row changes of other kinds, which are ignored.
    */
   public void install(List<OrderRowChange> changes) {
     for (OrderRowChange change : changes) {
