@@ -21,7 +21,8 @@ import toystore.internal.http.ApiPaths;
 public record OrderProof(long order, String text) implements CborRecord {
   /**
    * The placeholder that a front end sends to a replica as the proof, if a client reads an order's
-   * tickets without giving a proof.
+   * tickets without giving a proof. Null cannot serve for this, because a front end of release
+   * 2.0.0 sends null even if the client has given a proof.
    */
   public static final String NONE = "none";
 

@@ -36,8 +36,10 @@ public final class FeatureLevel {
   public static final int SMALL_EXTENSIONS = 2;
 
   /**
-   * Adds pools, sale times and queues. A late payment, which confirms an expired checkout, also
-   * succeeds if the total has fallen. If a late payment is refused, the store records the cause.
+   * Adds pools, sale times and queues. It also changes the rules for late payments, which try to
+   * confirm a checkout that has expired. From this level on, a late payment succeeds even if the
+   * basket has become cheaper since the reservation. If a late payment is refused, the store
+   * records the cause.
    */
   public static final int POOLS = 3;
 
@@ -68,13 +70,15 @@ public final class FeatureLevel {
    *
    * <ul>
    *   <li>An automatic restock skips the products that have reserved units.
-   *   <li>If a restore has dropped a change of a ticket, the leader repeats the change with its
-   *       original code and time.
+   *   <li>The leader repeats the admissions and the replacements of ticket codes that a restore has
+   *       dropped. Each repeated change keeps its original time, and a replacement gives the same
+   *       code again.
    *   <li>A loss of data that the operator has accepted appears in the list of restores.
    *   <li>The catalog refuses risky sale setups, and gives a new evening a default closing time.
-   *   <li>Amounts are divided in multiples of the currency's smallest unit.
+   *   <li>When the store divides an amount of money, each part is a multiple of the currency's
+   *       smallest unit.
    *   <li>A part of a refund can be paid back by card.
-   *   <li>An undo can specify which admission it undoes.
+   *   <li>A request to undo a ticket's admission can specify which admission it means.
    * </ul>
    */
   public static final int SAFE_RESCUES = 8;

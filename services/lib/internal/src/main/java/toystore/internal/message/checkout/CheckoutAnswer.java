@@ -149,10 +149,10 @@ public sealed interface CheckoutAnswer extends CborRecord {
   record Failed(ApiProblem problem) implements CheckoutAnswer {}
 
   /**
-   * The leader has not decided the request, because the batch was full. The store limits the total
-   * size of the checkouts and pools that one batch concerns, but at least one request always fits.
-   * This answer is not a refusal, because an earlier attempt of the same request may have fitted
-   * into its batch and taken effect.
+   * The leader has not decided the request, because the batch was full. The leader limits the bytes
+   * that the replicas must read for one batch, and the bytes of the batch's answers. At least one
+   * request always fits. This answer is not a refusal, because an earlier attempt of the same
+   * request may have fitted into its batch and taken effect.
    */
   @CborTag(11)
   record NoRoom() implements CheckoutAnswer, UndecidedAnswer {

@@ -102,9 +102,9 @@ public record Description(
   public Description changeTo(Description row) {
     // Without an explicit value for "door", a pool has a door unless it is a share. So the default
     // changes with partOf, but an explicit value does not. If either description has an explicit
-    // value, the change must therefore set "door" whenever hasDoor() or partOf differs. It must
-    // also set "door" if this description has no explicit value, and the target has a door for all
-    // tickets.
+    // value, the change must therefore set "door" whenever hasDoor() or partOf differs. A door for
+    // all tickets (hasDoorForAll) always needs an explicit value. So the change must also set
+    // "door" if "row" has such a door, and this description has no explicit value.
     boolean setsDoor =
         (door == null && row.hasDoorForAll())
             || ((door != null || row.door != null)

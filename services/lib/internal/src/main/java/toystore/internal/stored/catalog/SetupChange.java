@@ -64,9 +64,9 @@ public record SetupChange(
    * Returns this change with the default closing time added, if it gives an evening a new start
    * time but no closing time. By default, the sale closes 24 hours after the evening starts.
    *
-   * <p>If the seller has chosen a closing time earlier, the evening keeps that time. There is one
-   * exception: the evening moves to an earlier start, and the chosen closing time would be more
-   * than 24 hours after that start. The default then replaces the chosen time.
+   * <p>If the evening already has a closing time that the seller has chosen, it keeps that time.
+   * There is one exception: the evening moves to an earlier start, and the chosen closing time
+   * would be more than 24 hours after that start. The default then replaces the chosen time.
    *
    * @param storedStartMs the evening's start time before the change, or null
    * @param storedCloseMs the evening's closing time before the change, or null

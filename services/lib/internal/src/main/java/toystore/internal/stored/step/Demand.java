@@ -87,8 +87,8 @@ public final class Demand {
     for (Map.Entry<String, List<PoolShare.Part>> used : parts.entrySet()) {
       Article pool = stock.apply(used.getKey());
       if (pool == null || pool.retired()) {
-        // A product's pool can be missing or retired only if the catalog runs on an older copy of
-        // its files.
+        // The catalog refuses to retire a pool while a product on sale uses it. So the pool can be
+        // missing or retired here only if the catalog runs on an older copy of its files.
         return new CheckoutAnswer.Barred(Refusal.Reason.CLOSED, used.getKey(), null);
       }
       if (pool.unitsPerCustomer() > 0 && !hasCustomer) {
@@ -164,9 +164,9 @@ public final class Demand {
    * Returns the pools that have a queue and from which this basket needs units.
    *
    * <p>In an exchange, the result omits a pool for which the old tickets already supply enough
-   * units. The exchange may still have to give way to the checkouts in that pool's queue, if they
-   * need units that it takes from another pool or product. The order leader checks that case; the
-   * catalog does not.
+   * units. But a checkout in that pool's queue waits for its whole basket, which can also contain
+   * other products and pools. So the exchange could still overtake that checkout, by taking units
+   * of those. The order leader checks for that case; the catalog does not.
    */
   public List<Article> queues() {
     return shares.isEmpty()

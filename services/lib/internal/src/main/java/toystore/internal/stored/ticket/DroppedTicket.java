@@ -21,9 +21,10 @@ public record DroppedTicket(List<Change> changes) {
   /**
    * One change to repeat.
    *
-   * @param original the record that first made the change. It is null if the backups disagree about
-   *     the ticket's replacements. The repeated replacement must then give the ticket an entirely
-   *     new code
+   * @param original the record that first made the change. From it, the repeated change gets the
+   *     same time, and a repeated replacement gives the ticket the same code as before. It is null
+   *     if the backups disagree about the ticket's replacements. The repeated replacement must then
+   *     give the ticket an entirely new code
    */
   public record Change(TicketEntry entry, TicketEntry.@Nullable Original original) {}
 }
