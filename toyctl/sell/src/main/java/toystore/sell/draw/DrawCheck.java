@@ -166,11 +166,13 @@ public final class DrawCheck {
     long expiringFromMs = Long.MAX_VALUE;
 
     /**
-     * The time from which the store may have been emptying the whole queue, including this
-     * checkout. The check infers this from a <em>run of expiries</em>: a period in which one
-     * waiting checkout after another expired (see {@code runFromMs}). If this checkout left the
-     * queue during such a run, the field is the start of the run. Otherwise it is {@code
-     * Long.MAX_VALUE}.
+     * The time from which the store may have been emptying the whole queue, as it does when a
+     * seller switches the queue off. If this checkout was overtaken after that time, the check
+     * cannot tell whether that was a violation.
+     *
+     * <p>The check infers the time from a <em>run of expiries</em>: a period in which one waiting
+     * checkout after another expired (see {@code runFromMs}). If this checkout left the queue
+     * during such a run, the field is the start of the run. Otherwise it is {@code Long.MAX_VALUE}.
      */
     long inRunFromMs = Long.MAX_VALUE;
 

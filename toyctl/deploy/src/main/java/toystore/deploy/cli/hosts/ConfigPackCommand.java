@@ -262,8 +262,9 @@ public final class ConfigPackCommand extends ToyctlCommand {
         archive.add(files.of(node));
         lastExpiryMs = Math.max(lastExpiryMs, CertificateSummary.read(files.of(node)).expiryMs());
       }
-      // Make the operator certificate, which toyctl uses, outlast the certificates of the nodes,
-      // because no metric warns of its expiry.
+      // Make the operator certificate, which toyctl uses, valid for longer than the certificates of
+      // the nodes. A metric warns before a node's certificate expires, but no metric covers the
+      // operator certificate. So it must not be the first to expire.
       Duration validity = Duration.ofMillis(lastExpiryMs - System.currentTimeMillis()).plusDays(2);
       archive.addSecret(
           files.of(CertificateFiles.OPERATOR), issuer.authority.issueOperator(validity).bytes());

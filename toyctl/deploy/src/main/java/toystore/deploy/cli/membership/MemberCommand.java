@@ -216,9 +216,12 @@ public final class MemberCommand {
 
     /**
      * Refuses a new order replica if it would spread the store over several hosts while all catalog
-     * replicas stay on one host. Such a store would sell from old stock if that host missed a
-     * restore. A store that already has this layout is not checked, so that it can still replace
-     * its order replicas.
+     * replicas stay on one host. That layout is unsafe because a restore runs separately on each
+     * host. If the catalog's host missed a restore, the store would have the restored orders, but
+     * would sell from the stock that the catalog had before the restore.
+     *
+     * <p>A store that already has this layout is not checked, so that it can still replace its
+     * order replicas.
      */
     private static void requireCatalogs(StoreConfig config, Node added) {
       List<Node> others = config.nodes().stream().filter(node -> !node.equals(added)).toList();

@@ -214,9 +214,10 @@ final class StoreTokens {
   }
 
   /**
-   * Returns the hosts of the front ends that may not read the token file that this command changes.
-   * These are normally the remote hosts. If this computer runs front ends under several addresses,
-   * the result also includes all these addresses, because each address may have its own token file.
+   * Returns the hosts whose front ends might read another token file than the one that this command
+   * changes. These are normally the remote hosts. If this computer runs front ends under several
+   * addresses, the result also includes all these addresses, because each address may have its own
+   * token file.
    */
   private List<String> otherHosts() throws InterruptedException {
     List<Node> all = config.nodes(Role.FRONTEND).reversed();

@@ -125,9 +125,9 @@ final class ImportEffects {
     if (mode.quantities() == Quantities.KEPT && !was.retired()) {
       compareKeptStock(row, line, will, isEvent);
     }
-    // Check whether the import turns on the product's refills. Do so even if the store's settings
-    // disable all refills, which is why isFinite() gets true. The product's restock rule "auto"
-    // would still be stored, and would take effect once refills are enabled.
+    // Check whether the import turns on the product's refills. Pass true to isFinite(), so that the
+    // check also runs if the store's settings disable all refills. The import would still store the
+    // restock rule "auto", and that rule would take effect as soon as refills are enabled.
     if (was.isFinite(true) && !will.isFinite(true)) {
       say(row, "refills itself whenever it is sold out");
       addObjection(

@@ -246,14 +246,16 @@ final class ImportPlan {
   }
 
   /**
-   * Returns whether a pool may have a queue while the import is changing other pools. {@code now}
-   * is the pool in the store, and {@code row} is its row in the file.
+   * Returns whether a pool may have a queue at the time when the import switches on the queue of
+   * another pool. {@code now} is the pool in the store, and {@code row} is its row in the file.
    *
-   * <p>Returns true if the pool has a queue after the import. Also returns true if the import
-   * removes the pool's queue, but changes its description too. The description includes the fields
-   * {@code part_of} and {@code door}. If one of these changes, the import may send this pool's
-   * changes after those of the other pools (see {@link #phase} and {@link TiedRows}). The old queue
-   * then still exists while the other pools change.
+   * <p>That is the case if the pool has a queue after the import. If the import removes the pool's
+   * queue, it normally does so before it switches any queue on, and the result is false.
+   *
+   * <p>The exception is a row that removes the queue and also changes the pool's description, which
+   * includes the fields {@code part_of} and {@code door}. A change of one of these fields can move
+   * the whole row behind those of the other pools (see {@link #phase} and {@link TiedRows}). The
+   * old queue then still exists while the other pools change, so the result is true.
    */
   private static boolean mayHaveQueue(@Nullable Item now, @Nullable Item row) {
     return hasQueue(now, row)
@@ -293,15 +295,14 @@ final class ImportPlan {
   }
 
   /**
-   * Refuses each row that gives a future opening time to a sale that has already opened. If the
-   * sale has no stored opening time, the row only causes a warning.
+   * Refuses each row that gives a future opening time to a sale that has already opened. This
+   * conflict arises when somebody opens a sale early, while the file still has the planned opening
+   * time. Only the seller knows which of the two times should apply. If the store has no opening
+   * time for the sale, the row only causes a warning.
    *
-   * <p>The conflict arises when somebody opens a sale early, while the file still has the planned
-   * opening time. Only the seller knows which of the two times should apply.
-   *
-   * <p>A sale that has already closed again may get a future opening time. A refusal would make the
-   * seller delete the opening time from the row. The row's new closing time alone would then reopen
-   * the sale at once.
+   * <p>The row is accepted if the sale has already closed again, because the seller is then
+   * planning a new sale period. If such a row were refused, the seller would delete its opening
+   * time and keep its new closing time. That would reopen the sale at once.
    */
   private void checkOpenings(String file, List<Item> rows, Map<String, Integer> lines) {
     BadRows bad = new BadRows(file);

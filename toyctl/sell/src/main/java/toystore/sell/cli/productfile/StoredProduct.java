@@ -187,9 +187,10 @@ record StoredProduct(
   /**
    * Returns a checker for the risks in the sale setup of these products and pools.
    *
-   * <p>Which tickets a pool admits by default depends on the release of the store that added the
-   * pool. The API does not report that release, so the checker assumes the default of the current
-   * release for every pool.
+   * <p>The risks depend on the pools at which a ticket is admitted. By default, a ticket that uses
+   * an evening is not admitted at its other pools, unless release 2.0.0 or earlier added those
+   * pools. The API does not report which release added a pool, so the checker treats every pool as
+   * added by a later release.
    */
   static SetupRisks risks(Collection<StoredProduct> rows) {
     return SetupRisks.among(rows.stream().map(StoredProduct::stock).toList());
