@@ -17,15 +17,17 @@ import org.jspecify.annotations.Nullable;
  * @param owed the part of {@code amount} that the seller's staff must pay back to the buyers. Staff
  *     record a {@link Payout} when they pay a buyer, but that does not lower this sum
  * @param byHand the part of {@code amount} that the buyers had paid to staff, and that the online
- *     shop therefore does not pay back. It includes {@code owed}
+ *     shop therefore does not pay back. It consists of {@code owed} and of any money that staff had
+ *     already paid back when its refund was recorded
  * @param released the number of reservations that were released, or that would be released in a dry
  *     run
  * @param waiting the number of checkouts that were waiting in the pool's queue
  * @param held the number of the pool's units that are set aside for requests that are not decided
  *     yet. These requests may still place orders, so the call-off cannot finish until they are
  *     decided
- * @param free the part of {@code amount} that the buyers never paid, because they got tickets for
- *     free. Nobody pays this part back. Null if it is 0
+ * @param free the part of {@code amount} that the buyers never paid. A ticket that staff give away
+ *     is still booked at its price, so its refund has an amount, but nobody pays that amount back.
+ *     Null if this part is 0
  */
 public record CallOff(
     String pool,

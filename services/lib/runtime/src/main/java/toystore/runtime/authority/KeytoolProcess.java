@@ -49,7 +49,7 @@ final class KeytoolProcess implements AutoCloseable {
   private final String password;
 
   KeytoolProcess() throws IOException {
-    // Java creates a temporary directory so that only its owner can access it.
+    // The permissions that createTempDirectory sets let only the owner access the directory.
     this.directory = Files.createTempDirectory("toyctl-certificates");
     this.store = directory.resolve("keys.p12");
     byte[] random = new byte[PASSWORD_BYTES];

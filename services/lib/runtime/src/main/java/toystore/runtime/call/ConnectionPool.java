@@ -15,9 +15,9 @@ import toystore.internal.time.Deadline;
  * takes the most recently used connection. Extra connections from a busy period therefore stay
  * idle, and the pool closes them after a while.
  *
- * <p>A TLS handshake costs far more than a call. If each call that times out caused a new
- * handshake, a slow node would get ever more work and would never answer in time again. The pool
- * prevents this in three ways:
+ * <p>A TLS handshake costs far more than a call. If each call that timed out closed its connection,
+ * the next call would need a new handshake. A slow node would then get ever more work, and would
+ * never answer in time again. The pool prevents this in three ways:
  *
  * <ul>
  *   <li>It opens only one connection at a time.

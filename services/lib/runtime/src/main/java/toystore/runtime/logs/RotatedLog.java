@@ -28,9 +28,9 @@ import toystore.settings.LogFileSettings;
 public record RotatedLog(Path newest) {
   /**
    * Matches the offset at the end of an older file's name: 0, or a number with at least four
-   * digits. Files are rotated only when they are full, so every offset except 0 has at least four
-   * digits. The pattern deliberately does not match the small numbers that logrotate appends, as in
-   * {@code NODE.log.1}.
+   * digits. A file is rotated only when it is full, and a full file has at least 8,192 bytes. So
+   * every offset except 0 has at least four digits. The pattern deliberately does not match the
+   * small numbers that logrotate appends, as in {@code NODE.log.1}.
    */
   private static final Pattern NUMBER = Pattern.compile("\\.(0|\\d{4,18})");
 
