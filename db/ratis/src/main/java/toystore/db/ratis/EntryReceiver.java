@@ -233,7 +233,8 @@ final class EntryReceiver implements InvocationHandler {
     AppendEntriesRequestProto uncommitted =
         request.toBuilder().setLeaderCommit(RaftLog.INVALID_LOG_INDEX).build();
     CompletableFuture<AppendEntriesReplyProto> first = server.appendEntriesAsync(uncommitted);
-    // Only the first delivery writes the entries, so the reply must wait for both.
+    // Wait for both deliveries before replying. The second delivery can finish before the entries
+    // are durable, because only the first delivery writes them.
     return first.thenCombine(server.appendEntriesAsync(uncommitted), (reply, _) -> reply);
   }
 }

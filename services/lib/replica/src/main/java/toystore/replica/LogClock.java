@@ -64,10 +64,10 @@ public final class LogClock {
   /**
    * Sets this clock to the log time of an entry from another leader, even if this clock was ahead.
    *
-   * <p>A leader that has restarted continues the log time from its last entry, and so omits the
-   * time until its restart. The clock of a member that kept running includes that time, and is
-   * therefore ahead. If this member did not adopt the leader's time and later became the leader,
-   * the log time would jump forward, and reservations would expire early.
+   * <p>A leader that has restarted continues the log time from its last entry, and so leaves out
+   * the time between that entry and its restart. The clock of a member that kept running includes
+   * that time, and is therefore ahead. If this member did not adopt the leader's time and later
+   * became the leader, the log time would jump forward, and reservations would expire early.
    */
   public void adopt(long logTimeMs) {
     if (logTimeMs > 0) {
@@ -77,9 +77,10 @@ public final class LogClock {
   }
 
   /**
-   * Returns whether more than half of {@link #MAX_STEP} has passed since the last entry. {@link
-   * #estimateMs} advances by at most {@link #MAX_STEP} after an entry, so the estimate may then lag
-   * behind the time that has really passed.
+   * Returns whether {@link #estimateMs} is more than half of {@link #MAX_STEP} ahead of the last
+   * observed log time. The estimate can be at most {@link #MAX_STEP} ahead. So if the result is
+   * true, the estimate either approaches this limit, or has reached it and lags behind the time
+   * that has really passed.
    */
   public boolean isFarBehind() {
     return isKnown() && estimateMs() - lastMs.get() > MAX_STEP.toMillis() / 2;

@@ -28,9 +28,9 @@ public final class ReachabilityMonitor implements AutoCloseable, LeadershipListe
 
   /**
    * The number of consecutive checks that must fail before a leader reports that it cannot reach a
-   * service. A leader checks once per interval. A follower without failures checks only once in
-   * this many intervals, but reports its first failure at once. If a failure affects all members,
-   * the followers therefore report it before the leader does.
+   * service. A leader checks once per interval. A follower whose last check succeeded waits this
+   * many intervals before its next check, but reports its first failure at once. If a failure
+   * affects all members, the followers therefore usually report it before the leader does.
    */
   static final int CHECKS_BEFORE_REPORT = 3;
 

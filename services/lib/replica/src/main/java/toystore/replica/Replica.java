@@ -216,9 +216,10 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
     Rescues rescues = new Rescues(node.config(), ReplicaOpening.dataDirectory(node));
     if (rescues.healsBothGroups()) {
       try {
-        // Write the plan file of a recovery, because no node starts while that file exists. If the
-        // store simply restarted, new entries would soon fill the indexes that the order replica's
-        // Raft log has lost, and a later start could not detect the loss.
+        // Write the file plan.json, which marks a recovery as unfinished, because no node starts
+        // while that file exists. If the store simply restarted, new entries would soon take the
+        // indexes of the entries that the order replica's Raft log has lost. A later start could
+        // then not detect the loss.
         new RecoveryFiles(ReplicaOpening.dataDirectory(node)).writePlan(NodeChanges.NONE);
         node.ending()
             .halt(

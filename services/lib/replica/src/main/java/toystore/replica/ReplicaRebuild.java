@@ -118,9 +118,9 @@ public final class ReplicaRebuild<S extends ReplicatedState> {
         var _ = empty.state().persist().join();
       }
 
-      // Write the plan file of the recovery, and the warnings, before the new H2 file replaces the
-      // old file. No node starts while the plan file exists. It stays until toyctl has recounted
-      // the stock and has shown the warnings to the operator.
+      // Before the new H2 file replaces the old file, store the warnings and write plan.json, which
+      // marks the recovery as unfinished. No node starts while plan.json exists. That file stays
+      // until toyctl has recounted the stock and has shown the warnings to the operator.
       files.writePlan(NodeChanges.NONE);
       files.warn(outcome.warnings());
       if (!outcome.logContinues() && Files.exists(raft)) {

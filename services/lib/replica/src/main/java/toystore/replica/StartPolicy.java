@@ -72,10 +72,10 @@ final class StartPolicy {
   private StartDecision decideWithLog(CheckedLogFiles.Intact log, DataFileState dataState) {
     boolean dataLost =
         dataState instanceof DataFileState.Absent || dataState instanceof DataFileState.Damaged;
-    // If the H2 file is lost and the Raft log is empty although the member has reached a term, no
-    // file shows which entries the member had. Refuse such a start before the H2 file is created or
-    // replaced. Otherwise the refused start would leave an empty H2 file, which the next start
-    // would accept.
+    // A term above 0 shows that the member has taken part in its group. If its H2 file is lost and
+    // its Raft log is empty, no file shows which entries it had. Refuse such a start before the H2
+    // file is created or replaced. Otherwise the refused start would leave an empty H2 file, which
+    // the next start would accept.
     if (dataLost && log.isEmpty() && log.currentTerm() > 0) {
       return mayHaveForgotten(
           "its data are gone and its log holds no entry", "no file shows which entries it had");

@@ -76,10 +76,10 @@ public final class FoundingServer implements GroupFounding.Peers {
    * Returns whether this restored member must wait until the store's only catalog replica, which is
    * on another host, has been restored to the same restore point.
    *
-   * <p>The operator may not have run the restore on that host. In a group of several replicas, the
-   * restored majority would exclude a replica that was not restored. A single catalog replica would
-   * simply keep running, and the store would sell from its old stock. Waiting costs nothing,
-   * because the store cannot sell without the catalog anyway.
+   * <p>The operator may have forgotten to run the restore on that host. If the catalog had several
+   * replicas, the restored majority would exclude a replica that was not restored. But a single
+   * catalog replica would simply keep running, and the store would sell from its old stock. Waiting
+   * costs nothing, because the store cannot sell without the catalog anyway.
    */
   private boolean awaitsCatalog(Founding own) {
     List<Topology.Node> all = config.nodes(Role.CATALOG);
