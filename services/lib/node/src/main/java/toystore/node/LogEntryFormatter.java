@@ -33,8 +33,8 @@ public final class LogEntryFormatter extends Formatter {
     if (entry.getLevel().equals(Level.WARNING)
         && thrown instanceof ApiException unavailable
         && unavailable.status() == 503) {
-      // A warning with status 503 means that another node is down, which is not a defect. Omit the
-      // stack trace, because it would fill the terminal.
+      // A warning with status 503 means that a node is down or not ready, which is not a defect.
+      // Omit the stack trace, because it would fill the terminal.
       text.write(": " + unavailable.getMessage() + "\n");
     } else {
       text.write('\n');

@@ -319,7 +319,8 @@ public record StoreConfig(
 
   /**
    * Reads the settings of this process for a store that was started before. The cluster name, the
-   * nodes and {@code catalog.replicas} come from the recorded settings, unless the user sets them.
+   * nodes, {@code catalog.replicas}, {@code replication.engine} and {@code security.certificates}
+   * come from the recorded settings, unless the user sets them.
    *
    * @param file the user's settings file, or null if there is none
    * @param recorded the settings recorded in the data directory of the store, or null if there are

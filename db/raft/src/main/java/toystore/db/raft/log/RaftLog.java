@@ -202,7 +202,7 @@ public final class RaftLog implements EntryLog, Closeable {
     }
   }
 
-  /** The size of an entry in the log, in bytes. */
+  /** The size of an entry in the log, in bytes, including a sync mark that directly follows it. */
   public int entryBytes(long index) {
     return segment(index).entryBytes(index);
   }

@@ -209,7 +209,9 @@ public final class Segment {
     return entries;
   }
 
-  /** The size of an entry in this segment, in bytes. */
+  /**
+   * The size of an entry in this segment, in bytes, including a sync mark that directly follows it.
+   */
   int entryBytes(long entryIndex) {
     int number = numberOf(entryIndex);
     return index.endOf(number) - index.startOf(number);

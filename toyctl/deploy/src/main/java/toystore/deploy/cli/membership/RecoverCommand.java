@@ -53,11 +53,12 @@ public final class RecoverCommand extends ToyctlCommand {
   private boolean yes;
 
   /**
-   * The JSON output. The components {@code orders}, {@code closedCheckouts}, {@code tokens} and
-   * {@code endedWaiting} are null if an earlier run of the command has already recovered the store.
+   * The JSON output. The components {@code orders}, {@code lastOrder}, {@code closedCheckouts},
+   * {@code tokens} and {@code endedWaiting} are null if an earlier run of the command has already
+   * recovered the store.
    *
    * @param orders the number of recovered orders
-   * @param lastOrder when the newest order was placed
+   * @param lastOrder when the newest order was placed, or null if there are no orders
    * @param closedCheckouts the reserved checkouts that the recovery has closed
    * @param tokens the names of the valid access tokens
    * @param endedWaiting the number of waiting checkouts that have expired
@@ -133,8 +134,8 @@ public final class RecoverCommand extends ToyctlCommand {
     }
     context.interruption().interruptThisThread();
     RunFiles runs = new RunFiles(data);
-    // Kill the nodes instead of stopping them gracefully. Without a majority they cannot finish any
-    // request, so killing them loses nothing.
+    // Kill the nodes instead of stopping them gracefully. Without a majority in both groups, they
+    // cannot complete a sale, and a kill loses nothing that they have acknowledged.
     context
         .clients()
         .cluster(config)

@@ -15,16 +15,17 @@ import toystore.toyctl.cluster.TextTable;
 /**
  * The output of {@code toyctl pool call-off}: the refunds that were made and the reservations that
  * were released since the command began. A dry run reports the refunds and releases that the
- * command would make.
+ * command would make. The components {@code byHand}, {@code owed} and {@code free} cover the whole
+ * call-off, including earlier runs of the command.
  *
  * @param released the number of released reservations
  * @param waiting the number of checkouts that waited in the pool's queue
  * @param byHand the refunded money that staff must return themselves, because it was not paid
- *     through the shop. It includes the refunds of earlier runs of the command
+ *     through the shop
  * @param owed the part of {@code byHand} that the store has recorded as owed to buyers until staff
  *     record a payout
- * @param free the part of the refunds that nobody pays back, because the buyers got those tickets
- *     for free. It includes the refunds of earlier runs of the command
+ * @param free the refunded amount that the buyers never paid. A ticket that staff give away is
+ *     still booked at its price, so its refund has an amount, but nobody pays that amount back
  */
 record CalledOff(
     String pool,

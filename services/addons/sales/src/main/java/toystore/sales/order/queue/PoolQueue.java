@@ -225,8 +225,9 @@ final class PoolQueue {
   }
 
   /**
-   * Returns the number of slots that {@link #sort} would have to sort. Each needs a <em>lot</em>,
-   * the hash that is its sort key.
+   * Returns how many hashes {@link #sort} would have to compute: one for each checkout in a draw
+   * that is not sorted yet, even if the checkout has left. A draw sorts its checkouts by these
+   * hashes, which are called <em>lots</em>, as in a lottery.
    */
   synchronized int unsortedLots() {
     return unsorted.stream().mapToInt(Unsorted::count).sum();
