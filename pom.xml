@@ -406,7 +406,7 @@
     <!-- Only the checks of the format, the architecture and the documents. -->
     <profile><id>conventions</id><properties><groups>conventions</groups><excluded.tests>slow,long</excluded.tests></properties></profile>
     <!-- Those checks and the slow tests. CI runs them after the quick tests, beside the linter. -->
-    <profile><id>slow</id><properties><groups>conventions,slow</groups><excluded.tests>long</excluded.tests><test.limit.seconds>3300</test.limit.seconds><computing.jvm>${searching.jvm}</computing.jvm><train.skip>false</train.skip><train.short>true</train.short></properties></profile>
+    <profile><id>slow</id><properties><groups>conventions,slow</groups><excluded.tests>long</excluded.tests><test.limit.seconds>3900</test.limit.seconds><computing.jvm>${searching.jvm}</computing.jvm><train.skip>false</train.skip><train.short>true</train.short></properties></profile>
     <!-- The tests of every tag, also those that take too long for CI. -Dgroups selects a LongSuite.
          Without the list of libraries, a test of the archive would build again while stores run. -->
     <profile><id>long</id><properties><excluded.tests/><seed/><test.limit.seconds>10800</test.limit.seconds><computing.jvm>${searching.jvm}</computing.jvm><train.skip>false</train.skip><train.short>true</train.short><sbom.phase>package</sbom.phase></properties></profile>

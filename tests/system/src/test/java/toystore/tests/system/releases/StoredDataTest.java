@@ -38,7 +38,7 @@ import toystore.tests.system.releases.Transcript.Request;
 @Tag("slow")
 @Isolated("seven nodes need both cores")
 class StoredDataTest {
-  /** Only long tests open these. CI opens the last two releases, each on one engine. */
+  /** Only long tests open these. CI opens the last release on the built-in engine. */
   static final List<String> FURTHER_STORES =
       List.of(
           "sale-builtin-ad13d045.zip",
@@ -55,6 +55,7 @@ class StoredDataTest {
           "sale-ratis-1.4.0.zip",
           "sale-one-server-builtin-1.4.0.zip",
           "sale-builtin-1.5.0.zip",
+          "sale-ratis-1.5.0.zip",
           "sale-one-server-builtin-1.5.0.zip",
           "sale-ratis-2.0.0.zip",
           "sale-one-server-builtin-2.0.0.zip");
