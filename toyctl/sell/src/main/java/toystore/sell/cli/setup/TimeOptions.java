@@ -31,7 +31,7 @@ public final class TimeOptions {
 
   /**
    * Parses the value of a time option into milliseconds since 1970. Returns null if the user has
-   * not given the option, and {@code SetupChange.NO_TIME} for the value {@code none}.
+   * not given the option, and {@code SetupChange.NO_TIME} for the value "none".
    */
   static @Nullable Long ms(String option, @Nullable String text, Supplier<ZoneId> zone) {
     if (text == null) {
