@@ -47,9 +47,9 @@ public interface LogEngine {
 
   /**
    * Replaces the damaged or missing log files of the only member of a group. The new files contain
-   * a run of consecutive intact entries, chosen so that the state machine can continue from {@code
-   * applied} without a gap. All other entries are lost, so only an operator may request this. The
-   * damaged files are renamed, not deleted.
+   * the {@linkplain LogParts best part} of the log, with which the state machine can continue from
+   * {@code applied} without a gap. All other entries are lost, so only an operator may request
+   * this. The damaged files are renamed, not deleted.
    *
    * @param applied the position of the last entry whose changes the state machine contains
    * @throws LogStorageException if the files cannot be written

@@ -1,6 +1,9 @@
 package toystore.db.ratis;
 
 import java.nio.ByteBuffer;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+import org.jspecify.annotations.Nullable;
 import toystore.db.log.Checksum;
 
 /**
@@ -36,9 +39,16 @@ record EntryFrame(int start, int message, int end) {
     return new EntryFrame(start, -1, Integer.MAX_VALUE);
   }
 
-  /** Returns whether the whole entry is in the file and matches its checksum. */
-  boolean isIntact(ByteBuffer bytes) {
-    return message >= 0 && end <= bytes.limit() && !contradictsItsChecksum(bytes, end);
+  /** Returns the entry, or null unless the whole entry is in the file and matches its checksum. */
+  @Nullable LogEntryProto intactEntry(ByteBuffer bytes) {
+    if (message < 0 || end > bytes.limit() || contradictsItsChecksum(bytes, end)) {
+      return null;
+    }
+    try {
+      return LogEntryProto.parseFrom(bytes.slice(message, end - CHECKSUM_BYTES - message));
+    } catch (InvalidProtocolBufferException _) {
+      return null;
+    }
   }
 
   /**
@@ -54,10 +64,6 @@ record EntryFrame(int start, int message, int end) {
     int crc = Checksum.of(bytes.slice(start, checksum - start));
     ByteBuffer expected = ByteBuffer.allocate(CHECKSUM_BYTES).putInt(0, crc);
     return !expected.limit(written - checksum).equals(bytes.slice(checksum, written - checksum));
-  }
-
-  ByteBuffer message(ByteBuffer bytes) {
-    return bytes.slice(message, end - CHECKSUM_BYTES - message);
   }
 
   /** Returns the offset after the last byte that is not zero. */

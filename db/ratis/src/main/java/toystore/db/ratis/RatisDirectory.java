@@ -12,6 +12,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferExce
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogContent;
 import toystore.db.log.LogGroup;
+import toystore.db.log.LogParts;
+import toystore.db.log.LogPosition;
 import toystore.db.log.LogRetention;
 import toystore.db.log.LogStorageException;
 import toystore.db.log.StartChecks;
@@ -107,7 +109,8 @@ final class RatisDirectory {
       vote.write(voteFile);
       deleteUnusableMembers();
       if (!segments.isEmpty() && segments.getLast().open()) {
-        DurableFiles.replace(segments.getLast().file(), segments.getLast().intactBytes());
+        EntryRun entries = segments.getLast().entries();
+        DurableFiles.replace(entries.file(), entries.asSegment());
       }
     } catch (IOException e) {
       throw new LogStorageException("the log in " + directory + " cannot be written again", e);
@@ -148,10 +151,11 @@ final class RatisDirectory {
     if (segments.isEmpty()) {
       return new Contents(vote.term(), vote.votedFor(), -1, -1, List.of(), List.of());
     }
-    RatisSegment last = segments.getLast();
-    if (last.damage() != null) {
-      throw new DamagedException(last.damage() + "; this entry and all later entries are lost");
+    String damage = segments.getLast().damage();
+    if (damage != null) {
+      throw new DamagedException(damage + "; this entry and all later entries may be lost");
     }
+    EntryRun last = segments.getLast().entries();
     if (last.lastTerm() > vote.term()) {
       throw new DamagedException(
           "the log holds an entry of term "
@@ -163,22 +167,20 @@ final class RatisDirectory {
     while (first > 0 && continues(segments.get(first - 1), segments.get(first))) {
       first--;
     }
-    long firstIndex = segments.get(first).first();
-    List<Path> files = segments.stream().map(RatisSegment::file).toList();
-    boolean neverHadAnEntry = last.last() < 0;
+    long firstIndex = segments.get(first).entries().firstIndex();
+    List<Path> files = segments.stream().map(segment -> segment.entries().file()).toList();
+    boolean neverHadAnEntry = last.lastIndex() < 0;
     return new Contents(
         vote.term(),
         vote.votedFor(),
         neverHadAnEntry ? -1 : firstIndex,
-        last.last(),
+        last.lastIndex(),
         files.subList(first, files.size()),
         files.subList(0, first));
   }
 
   private static boolean continues(RatisSegment before, RatisSegment after) {
-    return before.damage() == null
-        && before.last() + 1 == after.first()
-        && (after.last() < after.first() || before.lastTerm() <= after.lastTerm());
+    return before.damage() == null && after.entries().continues(before.entries());
   }
 
   /**
@@ -228,16 +230,22 @@ final class RatisDirectory {
   }
 
   /**
-   * Replaces a damaged directory with a new directory that contains only the entries before the
-   * first damage. The damaged directory is kept under another name.
+   * Replaces a damaged directory with a new directory that contains only the {@linkplain LogParts
+   * best part} of the log. The damaged directory is kept under another name.
    *
-   * @param minTerm the lowest term that the new vote file may have; the member is known to have
-   *     reached this term
+   * @param applied the position of the last entry whose changes the member's data contain
    */
-  void replaceDamaged(long minTerm) {
+  void replaceDamaged(LogPosition applied) {
     try {
       Path created = temporary();
-      long term = Math.max(minTerm, copyBeforeDamage(current(created)));
+      List<EntryRun> runs =
+          RatisSegment.readAll(current).stream().flatMap(file -> file.runs().stream()).toList();
+      long term = Math.max(0, applied.term());
+      for (EntryRun run : LogParts.best(current, runs, applied)) {
+        String name = "log_" + run.firstIndex() + "-" + run.lastIndex();
+        DurableFiles.replace(current(created).resolve(name), run.asSegment());
+        term = Math.max(term, run.lastTerm());
+      }
       finish(created, new Vote(term, group.self().name()));
       if (Files.exists(directory)) {
         var _ = DurableFiles.setAside(directory);
@@ -246,29 +254,6 @@ final class RatisDirectory {
     } catch (IOException e) {
       throw cannotBeCreated(e);
     }
-  }
-
-  /**
-   * Copies the entries before the first damage to the directory {@code target}. Returns the term of
-   * the last copied entry, or 0 if no entry was copied.
-   */
-  private long copyBeforeDamage(Path target) throws IOException {
-    RatisSegment previous = null;
-    long term = 0;
-    for (RatisSegment segment : RatisSegment.readAll(current)) {
-      if (segment.last() < segment.first() || (previous != null && !continues(previous, segment))) {
-        break;
-      }
-      boolean whole = !segment.open() && segment.damage() == null;
-      String name =
-          whole
-              ? "log_" + segment.first() + "-" + segment.last()
-              : "log_inprogress_" + segment.first();
-      DurableFiles.replace(target.resolve(name), segment.intactBytes());
-      term = segment.lastTerm();
-      previous = segment;
-    }
-    return term;
   }
 
   private LogStorageException cannotBeCreated(IOException e) {

@@ -48,7 +48,7 @@ public final class RatisLogEngine implements LogEngine {
   @Override
   public CheckedLogFiles.Intact replaceDamaged(
       LogGroup group, Path directory, LogPosition applied) {
-    new RatisDirectory(group, directory).replaceDamaged(Math.max(0, applied.term()));
+    new RatisDirectory(group, directory).replaceDamaged(applied);
     return opened(group, directory);
   }
 

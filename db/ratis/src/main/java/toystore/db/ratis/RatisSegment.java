@@ -5,14 +5,12 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogFormat;
-import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogContent;
 import toystore.db.log.LogPosition;
@@ -20,24 +18,13 @@ import toystore.db.log.LogRetention;
 import toystore.db.log.StoredFiles;
 
 /**
- * Describes the entries in one segment file of a Ratis log, up to the first damage. The entries
- * themselves stay on the disk, because a log can be larger than the heap.
+ * The result of verifying one segment file of a Ratis log.
  *
- * @param first the index of the first entry
- * @param last the index of the last intact entry, or {@code first - 1} if there is none
- * @param lastTerm the term of the last intact entry, or 0 if there is none
+ * @param entries the entries from the beginning of the file up to the first damage
  * @param open whether Ratis was still appending entries to this file
- * @param end the offset after the last intact entry, or 0 if the file has no valid header
- * @param damage a description of the damage after {@code end}, or null if the file is undamaged
+ * @param damage a description of the damage after these entries, or null if the file is undamaged
  */
-record RatisSegment(
-    Path file,
-    long first,
-    long last,
-    long lastTerm,
-    boolean open,
-    int end,
-    @Nullable String damage) {
+record RatisSegment(EntryRun entries, boolean open, @Nullable String damage) {
   private static final Pattern NAME = Pattern.compile("log_(inprogress_)?(\\d+)(?:-(\\d+))?");
 
   /**
@@ -81,7 +68,7 @@ record RatisSegment(
       int start = SegmentedRaftLogFormat.getHeaderLength();
       while (start < bytes.limit() && bytes.get(start) != 0) {
         EntryFrame frame = EntryFrame.at(bytes, start);
-        LogEntryProto entry = frame.isIntact(bytes) ? parse(bytes, frame) : null;
+        LogEntryProto entry = frame.intactEntry(bytes);
         if (entry == null) {
           throw new IOException("the entry at byte " + start + " of " + file + " is damaged");
         }
@@ -96,20 +83,12 @@ record RatisSegment(
   }
 
   private static RatisSegment read(Name name) {
-    ByteBuffer bytes;
     try {
-      bytes = ByteBuffer.wrap(StoredFiles.read(name.file()));
+      return verify(name, ByteBuffer.wrap(StoredFiles.read(name.file())));
     } catch (IOException e) {
       return new RatisSegment(
-          name.file(),
-          name.first(),
-          name.first() - 1,
-          0,
-          name.open(),
-          0,
-          String.valueOf(e.getMessage()));
+          EntryRun.empty(name.file(), name.first()), name.open(), String.valueOf(e.getMessage()));
     }
-    return verify(name, bytes);
   }
 
   private static RatisSegment verify(Name name, ByteBuffer bytes) {
@@ -118,31 +97,19 @@ record RatisSegment(
         || !bytes.slice(0, header).equals(SegmentedRaftLogFormat.getHeaderBytebuffer())) {
       return withoutHeader(name, bytes);
     }
-    int end = header;
-    long next = name.first();
-    long term = 0;
+    EntryRun entries = EntryRun.at(name.file(), bytes, header, name.first());
+    int end = entries.end();
+    long last = entries.lastIndex();
     String damage = null;
-    while (end < bytes.limit() && bytes.get(end) != 0) {
-      EntryFrame frame = EntryFrame.at(bytes, end);
-      LogEntryProto entry = frame.isIntact(bytes) ? parse(bytes, frame) : null;
-      if (entry == null || entry.getIndex() != next || entry.getTerm() < term) {
-        damage = "entry " + next + " in " + name.file() + " is damaged";
-        break;
-      }
-      end = frame.end();
-      term = entry.getTerm();
-      next++;
+    if (EntryFrame.endOfWritten(bytes) > end && !(name.open() && TornWrite.isAt(bytes, end))) {
+      damage =
+          bytes.get(end) != 0
+              ? "entry " + (last + 1) + " in " + name.file() + " is damaged"
+              : name.file() + " has bytes after its last entry, which is entry " + last;
+    } else if (!name.open() && last != name.last()) {
+      damage = name.file() + " ends at entry " + last;
     }
-    if (damage == null && EntryFrame.endOfWritten(bytes) > end) {
-      damage = name.file() + " has bytes after its last entry, which is entry " + (next - 1);
-    }
-    if (damage != null && name.open() && TornWrite.isAt(bytes, end)) {
-      damage = null;
-    }
-    if (damage == null && !name.open() && next - 1 != name.last()) {
-      damage = name.file() + " ends at entry " + (next - 1);
-    }
-    return new RatisSegment(name.file(), name.first(), next - 1, term, name.open(), end, damage);
+    return new RatisSegment(entries, name.open(), damage);
   }
 
   /**
@@ -152,39 +119,25 @@ record RatisSegment(
   private static RatisSegment withoutHeader(Name name, ByteBuffer bytes) {
     boolean hasEntry = EntryFrame.endOfWritten(bytes) > SegmentedRaftLogFormat.getHeaderLength();
     return new RatisSegment(
-        name.file(),
-        name.first(),
-        name.first() - 1,
-        0,
+        EntryRun.empty(name.file(), name.first()),
         name.open(),
-        0,
         name.open() && !hasEntry ? null : name.file() + " has no valid header");
   }
 
-  private static @Nullable LogEntryProto parse(ByteBuffer bytes, EntryFrame frame) {
-    try {
-      return LogEntryProto.parseFrom(frame.message(bytes));
-    } catch (InvalidProtocolBufferException e) {
-      return null;
+  /** Returns the entries before the first damage in this file, and those after the last damage. */
+  List<EntryRun> runs() {
+    List<EntryRun> runs = new ArrayList<>();
+    if (!entries.isEmpty()) {
+      runs.add(entries);
     }
-  }
-
-  /**
-   * Reads the file again, and returns its bytes up to the end of the last intact entry. Returns
-   * only a new header if the file has no valid header.
-   */
-  byte[] intactBytes() throws IOException {
-    if (end == 0) {
-      byte[] header = new byte[SegmentedRaftLogFormat.getHeaderLength()];
-      SegmentedRaftLogFormat.getHeaderBytebuffer().get(0, header);
-      return header;
+    if (damage != null) {
+      try {
+        ByteBuffer bytes = ByteBuffer.wrap(StoredFiles.read(entries.file()));
+        entries.afterLastDamage(bytes).ifPresent(runs::add);
+      } catch (IOException _) {
+        // The disk cannot read the file, so none of its further entries can be saved.
+      }
     }
-    // Verify the file again, because after a failed fsync the kernel may return different content
-    // than it did for the first read.
-    byte[] content = StoredFiles.read(file);
-    if (verify(new Name(file, first, last, open), ByteBuffer.wrap(content)).end() != end) {
-      throw new IOException(file + " has changed since it was verified");
-    }
-    return Arrays.copyOf(content, end);
+    return runs;
   }
 }

@@ -18,7 +18,7 @@ import toystore.tests.support.random.Seeds;
 class TornWriteTest {
   private static final int FILE_BYTES = 4096;
 
-  private static byte[] entry(long term, long index, byte[] command) throws IOException {
+  static byte[] entry(long term, long index, byte[] command) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     LogEntryProto.newBuilder()
         .setTerm(term)

@@ -5,6 +5,7 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import toystore.db.log.LogParts;
 import toystore.db.log.LogPosition;
 
 /**
@@ -16,7 +17,8 @@ import toystore.db.log.LogPosition;
  * @param base the log position before the first entry of the run
  * @param last the log position of the last entry of the run
  */
-public record IntactRun(SegmentName name, boolean afterDamage, LogPosition base, LogPosition last) {
+public record IntactRun(SegmentName name, boolean afterDamage, LogPosition base, LogPosition last)
+    implements LogParts.Run<IntactRun> {
 
   private static final System.Logger LOG = System.getLogger(IntactRun.class.getName());
 
@@ -54,6 +56,21 @@ public record IntactRun(SegmentName name, boolean afterDamage, LogPosition base,
 
   private static IntactRun toRun(SegmentName name, boolean afterDamage, SegmentReader content) {
     return new IntactRun(name, afterDamage, content.base(), content.last());
+  }
+
+  @Override
+  public long firstIndex() {
+    return base.index() + 1;
+  }
+
+  @Override
+  public long lastIndex() {
+    return last.index();
+  }
+
+  @Override
+  public boolean continues(IntactRun previous) {
+    return base.equals(previous.last);
   }
 
   /**

@@ -134,6 +134,65 @@ public abstract class DamagedLogSuite {
   }
 
   @Test
+  @DisplayName("A heal keeps the entries after damage to any byte whose changes the data contain")
+  void healKeepsEntriesAfterOldDamage() throws IOException {
+    try (TestGroup group = TestGroup.of(engine, directory, 1).startAll()) {
+      group.submit(FIRST);
+      group.submit(1);
+      long applied = group.submitOnce(2).index();
+      group.submit(3);
+      group.submit(LAST);
+      group.stop(1);
+      Path log = group.raftDirectory(1);
+      long last = intact(engine.open(group.asMember(1), log)).lastIndex();
+      byte[] content = Files.readAllBytes(segmentWith(log, FIRST));
+
+      for (int offset = 0; offset < offsetOf(content, FIRST) + Long.BYTES; offset++) {
+        Path image = directory.resolve("image-" + offset);
+        FileTrees.copy(log, image);
+        byte[] damaged = content.clone();
+        damaged[offset] ^= (byte) 0x81;
+        Files.write(segmentWith(image, FIRST), damaged);
+
+        CheckedLogFiles.Intact healed =
+            engine.replaceDamaged(group.asMember(1), image, new LogPosition(1, applied));
+
+        assertThat(healed.firstIndex()).as("byte %d", offset).isBetween(0L, applied + 1);
+        assertThat(healed.lastIndex()).as("byte %d", offset).isEqualTo(last);
+      }
+    }
+  }
+
+  @Test
+  @DisplayName("A heal keeps the segments after damage only if the data contain the damaged entry")
+  void healKeepsLaterSegmentsIfDataBridgeTheDamage() throws IOException {
+    try (TestGroup group = TestGroup.of(engine, directory, 1).startAll()) {
+      long damaged = group.submitOnce(FIRST).index();
+      group.submit(1);
+      group.stop(1);
+      group.start(1);
+      group.submit(2);
+      LogPosition applied = group.member(1).ledger().recoveredPosition();
+      group.submit(LAST);
+      group.stop(1);
+      Path log = group.raftDirectory(1);
+      long last = intact(engine.open(group.asMember(1), log)).lastIndex();
+      damage(log, FIRST);
+      Path image = directory.resolve("image");
+      FileTrees.copy(log, image);
+
+      assertThat(engine.replaceDamaged(group.asMember(1), image, LogPosition.NONE).lastIndex())
+          .isEqualTo(damaged - 1);
+      assertThat(engine.replaceDamaged(group.asMember(1), log, applied).lastIndex())
+          .isEqualTo(last);
+
+      group.start(1);
+      group.submit(3);
+      group.awaitAllHave(List.of(FIRST, 1L, 2L, LAST, 3L));
+    }
+  }
+
+  @Test
   @Tag("slow")
   @DisplayName("If only old entries are damaged, the log begins after them")
   void logBeginsAfterOldDamage() throws IOException {
