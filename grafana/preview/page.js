@@ -96,7 +96,7 @@ function timelineSketch(panel, width, height) {
   return h('div', {style: {width, height, display: 'flex', flexDirection: 'column', gap: 4}}, ...rows);
 }
 
-function placed(panel) {
+function positionedPanel(panel) {
   const {x, y, w, h: rows} = panel.gridPos;
   const column = (layout.width - GAP) / 24;
   const content = {stat, 'timeseries': timeSeries, 'state-timeline': timelineSketch}[panel.type];
@@ -118,4 +118,4 @@ const heading = h('div',
 // The panels measure their texts, so they need the font first.
 document.fonts.load(`12px ${FONT}`).then(() =>
   createRoot(document.getElementById('root')).render(
-    h(ThemeContext.Provider, {value: theme}, h(GlobalStyles), heading, ...panels.map(placed))));
+    h(ThemeContext.Provider, {value: theme}, h(GlobalStyles), heading, ...panels.map(positionedPanel))));

@@ -176,7 +176,7 @@ test('Seats and passes that two people add at once count once', async () => {
 
 test('Sales during a save stay sold, and stop it only if they took the seats that it removes', async () => {
   const store = made(WHOLE);
-  const [larger, smaller] = ['250', '25'].map((places) => store.plan({'places-0': places}));
+  const [larger, smaller] = ['250', '25'].map((seats) => store.plan({'places-0': seats}));
   const again = ({parts, sizes}) => recounted(parts.flat(), sizes, async (_, name) => store.get(name));
   store.sell(`${FIRST}: Adult`, 7).sell(`${FIRST}: Adult`, 3, 'held');
   assert.equal(await again(smaller), undefined);

@@ -43,17 +43,17 @@ function horizontal({ x, labels }) {
 }
 
 /**
- * @param {HTMLElement} place
+ * @param {HTMLElement} container
  * @param {Plot} plot
  */
-function draw(place, plot) {
+function draw(container, plot) {
   const overTime = plot.labels.length === 0;
   const largest = Math.max(0.1, ...plot.curves.flatMap((curve) => curve.values.map(Number)));
   const decades = Math.max(1, Math.ceil(Math.log10(largest)));
   const powers = Array.from({ length: decades + 1 }, (_, exponent) => 10 ** exponent);
   const axis = { stroke: colour('text'), grid: { stroke: colour('rule'), width: 0.5 }, ticks: { show: false } };
   const lines = plot.curves.filter((curve) => !curve.area);
-  const size = () => ({ width: place.clientWidth, height: overTime ? 160 : 230 });
+  const size = () => ({ width: container.clientWidth, height: overTime ? 160 : 230 });
   const options = {
     ...size(),
     padding: [8, RIGHT, 0, 0],
@@ -80,19 +80,19 @@ function draw(place, plot) {
       })),
     ],
   };
-  const chart = new uPlot(options, [plot.x, ...plot.curves.map((curve) => curve.values)], place);
+  const chart = new uPlot(options, [plot.x, ...plot.curves.map((curve) => curve.values)], container);
   for (const position of plot.marks) {
     const mark = chart.over.appendChild(document.createElement('i'));
     mark.className = 'mark';
     mark.style.left = `${100 * position}%`;
   }
   // A plot in a folded section gets its width when the reader opens the section.
-  new ResizeObserver(() => requestAnimationFrame(() => chart.setSize(size()))).observe(place);
+  new ResizeObserver(() => requestAnimationFrame(() => chart.setSize(size()))).observe(container);
   matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => chart.redraw());
 }
 
-for (const place of document.querySelectorAll('div')) {
-  if (place.dataset.plot) {
-    draw(place, JSON.parse(place.dataset.plot));
+for (const container of document.querySelectorAll('div')) {
+  if (container.dataset.plot) {
+    draw(container, JSON.parse(container.dataset.plot));
   }
 }

@@ -37,7 +37,7 @@ const MAX_WAIT_MS = 60_000;
 
 let signedOut = false;
 
-/** Each further request would make the browser ask for the password again. */
+/** Once the user is signed out, each further request would make the browser ask for the password again. */
 export const isSignedOut = () => signedOut;
 
 export class Failure extends Error {
@@ -71,7 +71,7 @@ export async function request(path, options = {}) {
   let response;
   let body;
   try {
-    // A browser may still have a status 410 from an older front end, which let it keep that for ever.
+    // A browser may still have a status 410 in its cache, because older front ends let it keep that answer for ever.
     response = await ask(path, {cache: 'no-cache', ...options});
     body = JSON.parse((await response.text()).replace(MONEY, '"$1":"$2"'));
   } catch {

@@ -13,7 +13,7 @@ const TOKEN = /toystore_[\w-]{43}/;
 /**
  * The positions that buttons have left lately, in the coordinates of the document.
  *
- * @type {{name: string | null, place: DOMRect, ms: number}[]}
+ * @type {{name: string | null, box: DOMRect, ms: number}[]}
  */
 let vacated = [];
 let announcement = {number: 0, text: '', visible: false};
@@ -56,18 +56,18 @@ const nameOf = (button) => button.getAttribute('aria-label') ?? button.textConte
  */
 export function draw(Page) {
   redraw = () => draw(Page);
-  const places = [...document.querySelectorAll('button')].map((button) => ({button, name: nameOf(button), place: button.getBoundingClientRect()}));
+  const before = [...document.querySelectorAll('button')].map((button) => ({button, name: nameOf(button), box: button.getBoundingClientRect()}));
   const focusable = focusedAndAround();
   const {number, text, visible} = announcement;
-  // A new element makes a screen reader repeat the same text.
+  // Each announcement gets a new element, so that a screen reader says it even if the text is the same.
   renderPage([h(Page), h('p', {class: visible ? 'warning' : 'hidden', 'aria-live': 'polite'}, h('span', {key: number}, text))], redraw);
 
   const ms = performance.now();
   vacated = vacated.filter((old) => ms - old.ms < WARNING_MS);
-  for (const {button, name, place: {x, y, width, height}} of places) {
+  for (const {button, name, box: {x, y, width, height}} of before) {
     const now = button.getBoundingClientRect();
     if (now.x !== x || now.y !== y) {
-      vacated.push({name, place: new DOMRect(x + scrollX, y + scrollY, width, height), ms});
+      vacated.push({name, box: new DOMRect(x + scrollX, y + scrollY, width, height), ms});
     }
   }
   if (document.activeElement === document.body) {
@@ -102,11 +102,11 @@ export function announce(text, visible = false) {
 
 /**
  * @param {MouseEvent} click
- * @return {boolean} whether another button was at the position of the click a moment before. What moves behind a dialog misleads nobody
+ * @return {boolean} whether another button was at the position of the click a moment before. Clicks in a dialog are exempt, because the buttons that move are behind it
  */
 const missedItsButton = ({detail, currentTarget, pageX, pageY, timeStamp}) =>
-  detail > 0 && !(/** @type {Element} */ (currentTarget).closest('dialog')) && vacated.some(({name, place, ms}) => timeStamp - ms < REACTION_MS && name !== nameOf(/** @type {Element} */ (currentTarget))
-    && pageX >= place.left && pageX <= place.right && pageY >= place.top && pageY <= place.bottom);
+  detail > 0 && !(/** @type {Element} */ (currentTarget).closest('dialog')) && vacated.some(({name, box, ms}) => timeStamp - ms < REACTION_MS && name !== nameOf(/** @type {Element} */ (currentTarget))
+    && pageX >= box.left && pageX <= box.right && pageY >= box.top && pageY <= box.bottom);
 
 /**
  * A program can fill in a field without any event. If the page keeps that value itself, a drawing puts it back.
@@ -129,8 +129,8 @@ function showedOtherValues(form) {
 const Base = /** @type {new () => {props: Props, forceUpdate: () => void}} */ (Component);
 
 /**
- * A button that rests for a moment after it was pressed, and after its `terms`, such as a price, have
- * changed. Unlike a plain button, it keeps the focus while it is `disabled`.
+ * A button that ignores presses for a moment after it was pressed, and after its `terms`, such as a
+ * price, has changed. Unlike a plain button, it keeps the focus while it is `disabled`.
  */
 export class Button extends Base {
   #timer = 0;

@@ -6,7 +6,7 @@ export const CURRENCY = globalThis.document?.querySelector('meta[name=currency]'
 /** @type {Intl.NumberFormatOptions} */
 const style = CURRENCY ? {style: 'currency', currency: CURRENCY} : {};
 const hasNoCents = CURRENCY !== '' && new Intl.NumberFormat('en', style).resolvedOptions().maximumFractionDigits === 0;
-// The store has two decimal places in every currency, and no page rounds them away.
+// The store has two decimals in every currency, and no page rounds them away.
 const format = new Intl.NumberFormat('en', {
   ...style, minimumFractionDigits: 2, maximumFractionDigits: 2, trailingZeroDisplay: hasNoCents ? 'stripIfInteger' : 'auto',
 });

@@ -1,8 +1,8 @@
-// Sends requests, and learns from the answers what time it is at the store, and when it wants to be left alone.
+// Sends requests, and learns from the answers what time it is at the store, and how long the store wants the page to pause.
 
 import {addressOf} from './address.js';
 
-/** Longer than a front end works on a request. One that hangs would not answer at all. */
+/** This is longer than a front end works on a request. The page needs a limit, because a front end that hangs never answers. */
 export const MAX_ANSWER_MS = 15_000;
 /** A longer Retry-After could cost a customer the turn. */
 const MAX_REST_MS = 300_000;

@@ -120,13 +120,13 @@ export class Scanner {
     const strokes = this.#strokes.splice(0);
     const verdict = judge(strokes, kindOf(strokes[0]?.field));
     if (verdict.readings.length > 0) {
-      // Without a suffix, quick scans end together.
+      // If the scanner sends no suffix, such as Enter, the strokes can contain several quick scans.
       const scans = [];
       for (let scan = verdict; scan.readings.length > 0; scan = judge(strokes.slice(0, scan.first), 'text')) {
         scans.unshift(scan);
       }
       const {field, before} = strokes[scans[0].first];
-      // This ends the work of an input method, and leaves a second Enter nothing to press.
+      // Removing the focus ends the work of an input method, and keeps a second Enter from pressing a button.
       /** @type {HTMLElement | null} */ (document.activeElement)?.blur();
       if (field) {
         field.value = before;
@@ -139,9 +139,9 @@ export class Scanner {
   }
 }
 
-/** An Android handheld inserts its text only into a field. So an unseen one takes the focus while nobody else needs it. */
+/** An Android handheld inserts its text only into a field. So a hidden field takes the focus while no other element needs it. */
 export function catchInsertedText() {
-  // There, scanners send keys, and a field with the focus may bring up the keyboard's bar.
+  // On iOS, scanners send keys, and a field with the focus may bring up the keyboard's bar.
   if (/iPhone|iPad/.test(navigator.userAgent)) {
     return;
   }

@@ -1,4 +1,4 @@
-// Tells all pages which pools are evenings, which of them are tonight, and what people read in place of a name.
+// Tells all pages which pools are evenings, which of them are tonight, and what people read instead of a name.
 
 import {dayAndTime} from './format.js';
 import {wallClock} from './zone.js';

@@ -9,9 +9,9 @@ const FAST_MS = 60;
 const REACH_MS = 250;
 /** Fewer characters are stray keys. */
 const MIN_LENGTH = 4;
-/** That of the shortest barcode on goods. */
+/** The length of the shortest barcode on goods. */
 const MIN_LENGTH_IN_FIELD = 8;
-/** The form of TicketCode.java. */
+/** The form of a ticket's code, as TicketCode.java defines it. */
 const CODE = /^[0-9A-HJKMNP-TV-Z]{13}[1-4][0-9A-HJKMNP-TV-Z]{2,12}$/i;
 /** Some scanners first name the kind of barcode, such as ]Q1 for a QR code. */
 const AIM_PREFIX = /^\][a-z]\w/i;
@@ -65,7 +65,7 @@ export function judge(strokes, field) {
     none: isCode || (text.length >= MIN_LENGTH && (isFast || isEnded)),
     number: isCode || isBarcode,
     code: (isCode && (isFast || (isEnded && afterGap === first))) || isBarcode,
-    // A phone inserts a suggested word at once.
+    // A phone inserts a suggested word as fast as a scanner, so a text that looks like a word needs a suffix to count as a scan.
     text: isCode && isFast && (isEnded || !/^[A-Z][a-z]{4}/.test(codes[0])),
   }[field];
 

@@ -1,4 +1,4 @@
-// Keeps a page true while the browser translates it.
+// Keeps the texts of a page up to date while the browser translates it.
 //
 // A translator replaces text nodes, and Preact goes on changing the old ones, which nobody sees any
 // more. So once a translator is at work, each text gets an element of its own. A change replaces that

@@ -35,8 +35,8 @@ import {inGroups} from './codes.js';
 const HOUR_MS = 3_600_000;
 const TO_THE_OFFICE = 'Send the guest to the box office.';
 
-/** @param {number} places */
-export const people = (places) => counted(places, 'person', 'people');
+/** @param {number} seats */
+export const people = (seats) => counted(seats, 'person', 'people');
 
 /** @param {Ticket} ticket */
 export const numbersOf = ({order_number, unit}) => `Order ${order_number}, ticket ${unit}`;
@@ -49,7 +49,7 @@ function admitted({time, by}, nowMs) {
   const ms = Date.parse(time);
   const agoMs = Math.max(0, nowMs - ms);
   const isToday = wallClock(ms).split('T')[0] === wallClock(ms + agoMs).split('T')[0];
-  // A second look at one's own scan must not be taken for a copy.
+  // The first minute is given in seconds, so that staff do not mistake their own repeated scan for a copied ticket.
   const ago = agoMs < 60_000 ? counted(Math.floor(agoMs / 1000), 'second') : counted(Math.floor(agoMs / 60_000), 'minute');
   return `Admitted ${isToday ? hourAndMinute(ms) : dateAndTime(ms)}${by ? ` at ${by}` : ''}${agoMs < HOUR_MS ? `, ${ago} ago` : ''}`;
 }

@@ -27,13 +27,13 @@ function streamOf(lens) {
 export class Camera {
   /** @type {'off' | 'starting' | 'on'} */
   state = 'off';
-  /** Why it is off, unless staff have stopped it. */
+  /** Why the camera is off, unless staff have stopped it. */
   problem = '';
   /** @type {boolean | undefined} undefined if the camera has no light */
   light;
   /** @type {string[]} the ids of all cameras. The browser's own choice may be a wide lens, which cannot focus on a ticket */
   lenses = [];
-  /** The index of the one in use. */
+  /** The index of the lens in use. */
   lens = 0;
   video = Object.assign(document.createElement('video'), {muted: true, playsInline: true, ariaHidden: 'true'});
 
@@ -86,10 +86,10 @@ export class Camera {
   }
 
   switchLens() {
-    // Counting from the chosen lens gets past one that does not start.
+    // Count from the lens that staff chose last, not from the one in use, so that they can get past a lens that does not start.
     const chosen = this.lenses.indexOf(String(load('lens')));
     save('lens', this.lenses[((chosen < 0 ? this.lens : chosen) + 1) % this.lenses.length]);
-    // A phone opens only one at a time.
+    // A phone opens only one lens at a time.
     this.#release('');
     this.start();
   }

@@ -3,7 +3,7 @@
 import {addressOf} from '../common/address.js';
 import {Button, draw} from '../common/controls.js';
 import {h} from '../common/elements.js';
-import {byUrgency, doorPath, placesFor, readCatalog, sectionOf, SECTIONS} from '../common/places.js';
+import {byUrgency, doorPath, doorsFor, readCatalog, sectionOf, SECTIONS} from '../common/doors.js';
 import {restMs, storeNow} from '../common/requests.js';
 import {matcher} from '../common/search.js';
 import {labelOf, wordsOf} from '../common/season.js';
@@ -22,11 +22,11 @@ function show(title, ...content) {
   draw(Page);
 }
 
-/** @type {(place: import('../common/places.js').Place, pools: import('../common/places.js').Catalog['pools']) => unknown} */
-function option(place, pools) {
-  const words = wordsOf(place, pools);
-  const sold = place.products.filter(({name}) => name !== place.name).map((product) => labelOf(product));
-  return h('li', {key: place.name}, h('a', {href: addressOf(doorPath(place.name))},
+/** @type {(door: import('../common/doors.js').Door, pools: import('../common/doors.js').Catalog['pools']) => unknown} */
+function option(door, pools) {
+  const words = wordsOf(door, pools);
+  const sold = door.products.filter(({name}) => name !== door.name).map((product) => labelOf(product));
+  return h('li', {key: door.name}, h('a', {href: addressOf(doorPath(door.name))},
     h('strong', {}, h('bdi', {}, words.show)), h('span', {}, words.kind), h('span', {}, words.beginning || someOf(sold))));
 }
 
@@ -34,7 +34,7 @@ function option(place, pools) {
  * Choosing a door follows its link, so that the address always names it.
  *
  * @param {string} at the name in the link, or an empty text
- * @param {(catalog?: import('../common/places.js').Catalog) => void} accept opens the door for that name
+ * @param {(catalog?: import('../common/doors.js').Catalog) => void} accept opens the door for that name
  */
 export async function choose(at, accept) {
   let insisted = false;
@@ -50,7 +50,7 @@ export async function choose(at, accept) {
       return;
     }
     if (!(catalog instanceof Error)) {
-      return catalog.places.some(({name}) => name === at) ? accept(catalog) : list(at, catalog, anyway);
+      return catalog.doors.some(({name}) => name === at) ? accept(catalog) : list(at, catalog, anyway);
     }
     if (!catalog.passing) {
       return show('Door', h('p', {role: 'alert'}, `The evenings cannot be read: ${catalog.message}.`), h(Button, {onPress: () => location.reload()}, 'Try again'));
@@ -60,23 +60,23 @@ export async function choose(at, accept) {
   }
 }
 
-/** @type {(at: string, catalog: import('../common/places.js').Catalog, anyway: unknown, typed?: string) => void} */
+/** @type {(at: string, catalog: import('../common/doors.js').Catalog, anyway: unknown, typed?: string) => void} */
 function list(at, catalog, anyway, typed = '') {
-  const instead = placesFor(at, catalog);
-  const places = instead.length > 0 ? instead : catalog.places;
+  const instead = doorsFor(at, catalog);
+  const doors = instead.length > 0 ? instead : catalog.doors;
   const [matches, nowMs] = [matcher(typed), storeNow()];
-  const found = byUrgency(places.filter((place) => !typed || matches(`${labelOf(place, catalog.pools)} ${place.name}`)), nowMs);
+  const found = byUrgency(doors.filter((door) => !typed || matches(`${labelOf(door, catalog.pools)} ${door.name}`)), nowMs);
   show('Where do you admit?',
     at && h('p', {class: 'caution', role: 'alert'}, `The link names “${at}”, but ${
       instead.length > 0 || catalog.pools.has(at) ? 'that has no door' : 'there is no such door, or it is retired'}. Please choose below.`),
-    places.length === 0 && h('p', {}, 'The store has no door yet.'),
-    places.length > MAX_SHOWN && h('input', {
+    doors.length === 0 && h('p', {}, 'The store has no door yet.'),
+    doors.length > MAX_SHOWN && h('input', {
       type: 'search', 'aria-label': 'Find a show or date', placeholder: 'Find a show or date',
       onInput: (/** @type {{target: HTMLInputElement}} */ {target}) => list(at, catalog, anyway, target.value),
     }),
     Object.entries(SECTIONS).map(([section, title]) => {
-      const own = found.slice(0, MAX_SHOWN).filter((place) => sectionOf(place, nowMs) === section);
-      return own.length > 0 && [h('h2', {}, title), h('ul', {class: section}, own.map((place) => option(place, catalog.pools)))];
+      const own = found.slice(0, MAX_SHOWN).filter((door) => sectionOf(door, nowMs) === section);
+      return own.length > 0 && [h('h2', {}, title), h('ul', {class: section}, own.map((door) => option(door, catalog.pools)))];
     }),
     h('p', {role: 'status'}, found.length > MAX_SHOWN ? 'There are more. Type a part of the title or date.' : typed && found.length === 0 && 'Nothing matches.'),
     !catalog.pools.has(at) && anyway);

@@ -1,10 +1,10 @@
-// Spells codes, and sends each that a camera sees only once.
+// Normalizes the spelling of codes, and makes sure that the page sends a code only once while the camera sees it.
 
 /** Longer than any code, so a text that is cut stays unknown. */
 const MAX_LENGTH = 64;
 /** A shaking hand or the focus hides a code for less than this. */
 const GONE_MS = 1000;
-/** Of a longer time between two pictures, nobody knows what was before the camera. */
+/** A longer gap between two pictures counts only as this long, because the code may have stayed in front of the camera. */
 const MAX_STEP_MS = 300;
 
 /**
@@ -26,7 +26,7 @@ export class Sightings {
   #lookedMs = -Infinity;
 
   /**
-   * Takes each picture of the camera, also while the page is busy.
+   * Call this for each picture of the camera, also while the page is busy.
    *
    * @param {string} code empty if the picture has none
    * @param {number} nowMs

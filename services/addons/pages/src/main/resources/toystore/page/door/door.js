@@ -4,7 +4,7 @@ import {addressOf} from '../common/address.js';
 import {draw} from '../common/controls.js';
 import {isSignedOut, read} from '../common/api.js';
 import {LOST_PAUSE_MS} from '../common/lost-notice.js';
-import {catalogOf, doorPath, EVENING_MS, readCatalog} from '../common/places.js';
+import {catalogOf, doorPath, EVENING_MS, readCatalog} from '../common/doors.js';
 import {newKey} from '../common/purchase.js';
 import {ask, onWaking, restMs, storeNow} from '../common/requests.js';
 import {load, save} from '../common/saved.js';
@@ -23,7 +23,11 @@ const MAX_REPLY_MS = 8000;
 const PAUSE_MS = 3000;
 const CATALOG_PAUSE_MS = 300_000;
 
-/** @typedef {{place: import('../common/places.js').Place, sinceMs: number}} Chosen is kept, so that a reload needs no catalog */
+/**
+ * The browser saves the chosen door, so that a reload needs no catalog. The saved field is called `place`.
+ *
+ * @typedef {{place: import('../common/doors.js').Door, sinceMs: number}} Chosen
+ */
 
 /** @type {import('./gate.js').Surroundings['post']} */
 async function post(body, key) {
@@ -40,50 +44,50 @@ async function post(body, key) {
   }
 }
 
-/** @type {(chosen: Chosen, catalog?: import('../common/places.js').Catalog) => void} */
-function open({place, sinceMs}, catalog) {
-  const at = place.name;
+/** @type {(chosen: Chosen, catalog?: import('../common/doors.js').Catalog) => void} */
+function open({place: door, sinceMs}, catalog) {
+  const at = door.name;
   const saved = `toystore.door ${at}`;
   const gate = new Gate(at, {post, newKey, storeNow, changed, mayAdmit: () => !warning(), save: (state) => remember(saved, JSON.stringify(state))});
   const camera = new Camera((text) => gate.see(text, performance.now()), changed);
-  /** @type {import('./screen.js').Door} */
-  const door = {place, catalog: catalog ?? catalogOf([], []), gate, camera, admitAnyway, changed};
+  /** @type {import('./screen.js').View} */
+  const view = {door, catalog: catalog ?? catalogOf([], []), gate, camera, admitAnyway, changed};
   let catalogMs = catalog ? Date.now() : 0;
   // The phone's own clock may be wrong, but unlike storeNow() it goes on while the phone sleeps.
   let skewMs = catalog ? storeNow() - Date.now() : 0;
   // With a new function for each drawing, Preact would replace all elements, and lose what staff are typing.
-  const Page = () => Screen(door);
+  const Page = () => Screen(view);
   /** @type {{word?: string, skipped?: boolean, problem?: string}} */
   let shown = {};
 
-  /** @return {import('./answers.js').Answer | undefined} the first that staff have not accepted today */
+  /** @return {import('./answers.js').Answer | undefined} the first warning that staff have not accepted today */
   function warning() {
     const nowMs = Date.now() + skewMs;
-    const coded = warningsOf(door.place, door.catalog.places, nowMs, Date.now() - sinceMs)
+    const coded = warningsOf(view.door, view.catalog.doors, nowMs, Date.now() - sinceMs)
       .map((each) => ({...each, code: `${saved} ${dayOf(nowMs)} ${each.word} ${each.detail}`}));
     const first = coded.find(({code}) => !recall(code));
     return first && {...first, tone: 'unsure', actions: ['anyway', 'change']};
   }
 
   function admitAnyway() {
-    remember(door.answer?.code, 'accepted');
+    remember(view.answer?.code, 'accepted');
     changed();
   }
 
   async function count() {
-    door.count = await read('/admissions', {at});
-    door.offline = false;
+    view.count = await read('/admissions', {at});
+    view.offline = false;
     skewMs = storeNow() - Date.now();
   }
 
-  async function readPlace() {
+  async function readDoor() {
     if (Math.abs(Date.now() - catalogMs) > CATALOG_PAUSE_MS) {
-      door.catalog = await readCatalog();
+      view.catalog = await readCatalog();
       catalogMs = Date.now();
     }
-    const known = door.catalog.places.find(({name}) => name === at) ?? door.place;
-    door.place = door.catalog.pools.has(at) ? {...await read(`/pools/${encodeURIComponent(at)}`), products: known.products} : known;
-    save('door', {place: door.place, sinceMs});
+    const known = view.catalog.doors.find(({name}) => name === at) ?? view.door;
+    view.door = view.catalog.pools.has(at) ? {...await read(`/pools/${encodeURIComponent(at)}`), products: known.products} : known;
+    save('door', {place: view.door, sinceMs});
   }
 
   /** @type {(step: () => Promise<void>, failed: () => void, pauseMs?: number) => Promise<void>} */
@@ -99,8 +103,8 @@ function open({place, sinceMs}, catalog) {
 
   function changed() {
     const [answer, skipped] = [gate.answer ?? warning(), gate.skipped];
-    door.answer = answer;
-    document.title = `Door: ${labelOf(door.place, door.catalog.pools)}`;
+    view.answer = answer;
+    document.title = `Door: ${labelOf(view.door, view.catalog.pools)}`;
     draw(Page);
     if (answer && answer.word !== shown.word) {
       signal(answer.tone);
@@ -121,7 +125,7 @@ function open({place, sinceMs}, catalog) {
       gate.next();
     }
   });
-  // Safari grants both only after a touch.
+  // Safari allows sound and the wake lock only after a touch.
   const stayAwake = () => navigator.wakeLock?.request('screen').catch(() => {});
   for (const gesture of ['click', 'keydown']) {
     addEventListener(gesture, allowSound, true);
@@ -131,16 +135,16 @@ function open({place, sinceMs}, catalog) {
 
   changed();
   gate.resume(JSON.parse(recall(saved) ?? '{"attempt":null,"openKeys":[],"last":null}'));
-  save('door', {place, sinceMs});
-  repeat(count, () => { door.offline = true; });
-  // While the catalog is down, what the door knew last still counts.
-  repeat(readPlace, () => {});
-  repeat(async () => { door.lost = await read('/lost-periods'); }, () => {}, LOST_PAUSE_MS);
+  save('door', {place: door, sinceMs});
+  repeat(count, () => { view.offline = true; });
+  // While the catalog is down, the page goes on with what it last read about the door.
+  repeat(readDoor, () => {});
+  repeat(async () => { view.lost = await read('/lost-periods'); }, () => {}, LOST_PAUSE_MS);
 }
 
 const linked = new URLSearchParams(location.search).get('at')?.trim().normalize();
 const last = /** @type {Chosen | null} */ (load('door'));
-// Tomorrow, the same door would use up the wrong evening of a pass.
+// The saved choice expires, because tomorrow the same door would use up the wrong evening of a pass.
 const isRecent = last && Math.abs(Date.now() - last.sinceMs) < EVENING_MS;
 if (isRecent && linked === undefined) {
   location.replace(addressOf(doorPath(last.place.name)));
@@ -149,7 +153,7 @@ if (isRecent && linked === undefined) {
 } else {
   const at = linked ?? '';
   choose(at, (catalog) => {
-    const known = (catalog?.places ?? [last?.place]).find((place) => place?.name === at);
+    const known = (catalog?.doors ?? [last?.place]).find((door) => door?.name === at);
     open({place: known ?? {name: at, products: []}, sinceMs: Date.now()}, catalog);
   });
 }

@@ -74,7 +74,7 @@ export class Gate {
   }
 
   /**
-   * Takes a picture of the camera. Nobody can aim while an answer covers it, so a code waits until then.
+   * Handles one picture of the camera. Staff cannot aim while an answer covers the picture, so no code is sent until the answer has gone.
    *
    * @param {string} text empty if the picture has no code
    * @param {number} nowMs
@@ -88,7 +88,7 @@ export class Gate {
   /** @param {string[]} readings what a person has typed, or each text that a scan can mean */
   scan(...readings) {
     const codes = readings.map(normalized).filter(Boolean);
-    // Some scanners send a code twice. A later one may be a copy, although the screen is still green.
+    // Some scanners send a code twice. The gate ignores only a quick repeat of an admitted code, because a later one may be a copied ticket.
     if (codes.length === 0 || (this.answer && codes.includes(this.answer.code) && (this.#asking || (this.answer.tone === 'yes' && Date.now() - this.#decidedMs <= ECHO_MS)))) {
       return;
     }

@@ -6,15 +6,15 @@ import {Button} from '../common/controls.js';
 import {h} from '../common/elements.js';
 import {counted} from '../common/format.js';
 import {LostNotice} from '../common/lost-notice.js';
-import {doorPath} from '../common/places.js';
+import {doorPath} from '../common/doors.js';
 import {labelOf, wordsOf} from '../common/season.js';
 import {numbersOf, people} from './answers.js';
 import {inGroups} from './codes.js';
 
 /**
- * @typedef {object} Door
- * @property {import('../common/places.js').Place} place
- * @property {import('../common/places.js').Catalog} catalog
+ * @typedef {object} View
+ * @property {import('../common/doors.js').Door} door
+ * @property {import('../common/doors.js').Catalog} catalog
  * @property {import('./answers.js').Answer} [answer] the gate's, or else a warning
  * @property {() => void} admitAnyway
  * @property {import('./gate.js').Gate} gate
@@ -25,7 +25,7 @@ import {inGroups} from './codes.js';
  * @property {() => void} changed
  */
 
-/** Lines in a square of 24, because not everybody can tell the colours apart. */
+/** Each tone has a sign, because not everybody can tell the colours apart. These are SVG paths in a square of 24 by 24. */
 const SIGNS = {
   wait: 'M5 12h.1M12 12h.1M19 12h.1',
   yes: 'M4 13l5.5 5.5L20 6',
@@ -36,7 +36,7 @@ const SIGNS = {
 
 const field = () => /** @type {HTMLInputElement} */ (document.getElementById('code'));
 
-/** @type {Record<import('./answers.js').Action, [string, (door: Door) => void]>} */
+/** @type {Record<import('./answers.js').Action, [string, (view: View) => void]>} */
 const ACTIONS = {
   next: ['Next', ({gate}) => gate.next()],
   keep: ['No, keep it', ({gate}) => gate.next()],
@@ -44,7 +44,7 @@ const ACTIONS = {
   retry: ['Try again', ({gate}) => gate.retry()],
   askToUndo: ['Undo that admission', ({gate}) => gate.askToUndo()],
   undo: ['Yes, undo', ({gate}) => gate.undo()],
-  anyway: ['Admit here anyway', (door) => door.admitAnyway()],
+  anyway: ['Admit here anyway', (view) => view.admitAnyway()],
   change: ['Choose another evening', () => location.assign(addressOf(doorPath('')))],
   signIn: ['Sign in', () => location.reload()],
   correct: ['Correct the code', ({gate}) => {
@@ -54,33 +54,33 @@ const ACTIONS = {
   }],
 };
 
-/** @type {(ticket: {name: string}, door: Door) => string} only a ticket for another door needs its show and its beginning */
-function titleOf({name}, {place, catalog}) {
-  const own = place.products.find((product) => product.name === name);
+/** @type {(ticket: {name: string}, view: View) => string} only a ticket for another door needs its show and its beginning */
+function titleOf({name}, {door, catalog}) {
+  const own = door.products.find((product) => product.name === name);
   return own ? own.title ?? name : labelOf(catalog.products.get(name) ?? {name}, catalog.pools);
 }
 
-/** @param {Door} door */
-function FullScreen(door) {
-  const {answer, gate} = door;
+/** @param {View} view */
+function FullScreen(view) {
+  const {answer, gate} = view;
   // A screen reader announces only changes of an element that was there before.
   return h('section', {class: 'answer', 'aria-label': 'Answer', 'data-tone': answer?.tone, tabIndex: -1},
     h('div', {class: 'said', role: 'alert'}, answer && [
       h('svg', {viewBox: '0 0 24 24', 'aria-hidden': 'true'}, h('path', {d: SIGNS[answer.tone]})),
       h('h2', {}, answer.word),
       answer.detail && h('p', {class: 'detail'}, answer.detail),
-      answer.ticket && h('p', {class: 'ticket'}, h('strong', {}, h('bdi', {}, titleOf(answer.ticket, door))), ' ', numbersOf(answer.ticket)),
+      answer.ticket && h('p', {class: 'ticket'}, h('strong', {}, h('bdi', {}, titleOf(answer.ticket, view))), ' ', numbersOf(answer.ticket)),
       answer.advice && h('p', {}, answer.advice),
       gate.skipped && h('p', {class: 'skipped'}, 'This is about the first code. Scan the second one again afterwards.'),
     ]),
-    answer && h('p', {class: 'where'}, h('bdi', {}, labelOf(door.place, door.catalog.pools))),
+    answer && h('p', {class: 'where'}, h('bdi', {}, labelOf(view.door, view.catalog.pools))),
     answer && h('div', {class: 'actions'}, answer.actions.map((action) =>
-      h(Button, {key: action, onPress: () => ACTIONS[action][1](door)}, ACTIONS[action][0]))));
+      h(Button, {key: action, onPress: () => ACTIONS[action][1](view)}, ACTIONS[action][0]))));
 }
 
-/** @param {Door} door */
-const Head = ({place, catalog, count, offline, lost, changed}) => h('header', {},
-  h('h1', {}, Object.values(wordsOf(place, catalog.pools)).map((words) => words && h('bdi', {}, words, ' '))),
+/** @param {View} view */
+const Head = ({door, catalog, count, offline, lost, changed}) => h('header', {},
+  h('h1', {}, Object.values(wordsOf(door, catalog.pools)).map((words) => words && h('bdi', {}, words, ' '))),
   h('a', {href: addressOf(doorPath(''))}, 'Change'),
   h('p', {class: 'count number'}, count ? [h('strong', {}, people(count.places)), ' in', count.tickets !== count.places && `, with ${counted(count.tickets, 'ticket')}`] : 'Counting…'),
   h('p', {class: 'trouble', role: 'status'},
@@ -88,15 +88,15 @@ const Head = ({place, catalog, count, offline, lost, changed}) => h('header', {}
       : offline && 'No connection to the store. Trying again…'),
   h(LostNotice, {periods: lost, changed, advice: 'Tickets bought then are unknown, and tickets scanned then may get in again. Send these guests to the box office.'}));
 
-/** @param {Door} door */
+/** @param {View} view */
 const Finder = ({camera}) => h('div', {class: 'finder', 'data-camera': camera.state},
   h('div', {class: 'picture', ref: (/** @type {Element | null} */ frame) => frame && !camera.video.isConnected && frame.append(camera.video)}),
   camera.state !== 'on' && h('p', {role: 'status'},
     camera.state === 'starting' ? 'Starting the camera…' : [camera.problem || 'The camera is off.', h('br'), 'You can also use a scanner, or type the code.']));
 
-/** @param {Door} door */
-function Controls(door) {
-  const {gate, camera} = door;
+/** @param {View} view */
+function Controls(view) {
+  const {gate, camera} = view;
   const ticket = gate.last?.ticket;
   /** @param {SubmitEvent} event */
   const submit = (event) => {
@@ -107,7 +107,7 @@ function Controls(door) {
   };
   return [
     h('div', {class: 'last'},
-      ticket ? h('p', {}, h('strong', {}, 'Last in: ', h('bdi', {}, titleOf(ticket, door))), ' ', numbersOf(ticket)) : h('p', {}, 'Nothing to undo'),
+      ticket ? h('p', {}, h('strong', {}, 'Last in: ', h('bdi', {}, titleOf(ticket, view))), ' ', numbersOf(ticket)) : h('p', {}, 'Nothing to undo'),
       h(Button, {class: 'quiet', disabled: !ticket, onPress: () => gate.askToUndo()}, 'Undo')),
     h('form', {onSubmit: submit},
       h('input', {
@@ -124,7 +124,7 @@ function Controls(door) {
   ];
 }
 
-/** @param {Door} door */
-export const Screen = (door) => h('main', {},
-  h('div', {class: 'door', inert: Boolean(door.answer)}, h(Head, {...door}), h(Finder, {...door}), h(Controls, {...door})),
-  h(FullScreen, {...door}));
+/** @param {View} view */
+export const Screen = (view) => h('main', {},
+  h('div', {class: 'door', inert: Boolean(view.answer)}, h(Head, {...view}), h(Finder, {...view}), h(Controls, {...view})),
+  h(FullScreen, {...view}));

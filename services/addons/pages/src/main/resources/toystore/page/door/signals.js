@@ -1,7 +1,7 @@
 // Sounds and vibrations, so that staff can look at the guest instead of the screen.
 
 /**
- * Each note is a pitch in hertz and a length in milliseconds. Small speakers cannot play low ones.
+ * Each note is a pitch in hertz and a length in milliseconds. Small speakers cannot play low notes.
  *
  * @type {Record<string, [number, number][] | undefined>}
  */

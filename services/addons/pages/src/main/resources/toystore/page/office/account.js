@@ -80,7 +80,8 @@ async function readPayments(checkout, number, credit = 0n) {
  */
 export async function readAccount(number) {
   const [order] = await readOrders(`/orders/${number}`);
-  // If a refund comes between these reads, the next one has an outdated label, and not an outdated value.
+  // The refunds are read first. If a colleague refunds between these reads, the page's next refund has an outdated label `once`,
+  // which the store refuses, instead of an outdated value.
   const [refunds, tickets] = [await readRefunds(number), await read(`/orders/${number}/tickets`, {limit: MAX_NAMED}, order.proof)];
   const label = tickets[0]?.paid_by ?? paymentOf(order);
   const checkout = order.checkout && (label || takenFor(tickets, 'staff_took') > 0n) ? await read(`/checkouts/${order.checkout}`) : {};

@@ -4,7 +4,7 @@ import {announce} from '../common/controls.js';
 import {h} from '../common/elements.js';
 import {counted, quantity, sentence} from '../common/format.js';
 import {newKey} from '../common/purchase.js';
-import {readCatalog} from '../common/places.js';
+import {readCatalog} from '../common/doors.js';
 import {restMs} from '../common/requests.js';
 import {eveningsOf, labelOf} from '../common/season.js';
 import {readRefunds} from './account.js';

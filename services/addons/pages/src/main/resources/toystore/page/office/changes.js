@@ -119,7 +119,7 @@ export function differences(first, values, item) {
   const [typed, present] = [settingsIn(values, first), settingsOf(item)];
   const edited = differing(first, typed);
   const settings = {...present, ...Object.fromEntries(edited.map((field) => [field, typed[field]])), uses: merged(first.uses, typed.uses, present.uses)};
-  // A close would open a sale that a call-off or a restore has stopped.
+  // Setting a closing time would reopen a sale that a call-off or a restore has stopped.
   const isStopped = item.called_off || (item.state === 'closed' && !item.closes_at);
   const closing = edited.includes('closes_at') || isStopped ? [] : closeWithEvening(present, settings);
   const rules = pick(settings, closing.length ? [...edited, 'closes_at'] : edited);

@@ -32,4 +32,4 @@ export const daysAfter = (day, days) => new Date(Date.parse(day) + days * DAY_MS
 export const dayName = (day) => calendar.format(Date.parse(day));
 
 /** @param {string} time in the form of RFC 3339 */
-export const moment = (time) => dateAndTime(Date.parse(time));
+export const timeText = (time) => dateAndTime(Date.parse(time));

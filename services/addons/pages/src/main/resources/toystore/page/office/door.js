@@ -3,13 +3,13 @@
 import {Button} from '../common/controls.js';
 import {h} from '../common/elements.js';
 import {counted, dateAndTime, quantity} from '../common/format.js';
-import {byUrgency} from '../common/places.js';
+import {byUrgency} from '../common/doors.js';
 import {matcher, orderNumberIn} from '../common/search.js';
 import {labelOf} from '../common/season.js';
 import {readable} from './counter.js';
 import {csvButtons, saveCsv} from './csv.js';
 import {localTime, now} from './dates.js';
-import {doorLinks, livePlaces, unlessPlace} from './doors.js';
+import {doorLinks, liveDoors, cautionIfNoDoor} from './doors.js';
 import {isWhole, readGuests} from './guests.js';
 import {live} from './live.js';
 import {actionLink, Choice, empty, loaded, orderLink, paged, progress, searchField, searching, table, Title, userText} from './parts.js';
@@ -28,11 +28,11 @@ const alphabet = new Intl.Collator('en', {numeric: true});
 function Chooser() {
   const filter = searching();
   const matches = matcher(filter.search);
-  const choices = loaded(livePlaces(), ({places, pools}) => {
-    const found = byUrgency(places.filter((place) => !filter.search || matches(`${labelOf(place, pools)} ${place.name}`)), now());
+  const choices = loaded(liveDoors(), ({doors, pools}) => {
+    const found = byUrgency(doors.filter((door) => !filter.search || matches(`${labelOf(door, pools)} ${door.name}`)), now());
     return found.length === 0 ? empty(filter.search ? 'Nothing matches.' : 'The store has no door yet.') : h('ul', {class: 'choices'},
-      found.slice(0, CHOICES).map((place) => h('li', {key: place.name},
-        actionLink(linkTo('door', {[pools.has(place.name) ? 'pool' : 'product']: place.name}), labelOf(place, pools)))),
+      found.slice(0, CHOICES).map((door) => h('li', {key: door.name},
+        actionLink(linkTo('door', {[pools.has(door.name) ? 'pool' : 'product']: door.name}), labelOf(door, pools)))),
       found.length > CHOICES && h('li', {class: 'note'}, 'and more: type a part of the title or date'));
   });
   return [
@@ -97,8 +97,8 @@ export function Door({query: {product, pool, all}}) {
     return h(Chooser);
   }
   const name = product || pool || 'all orders';
-  const places = livePlaces();
-  const {products, pools} = places.data ?? {};
+  const catalog = liveDoors();
+  const {products, pools} = catalog.data ?? {};
   /** @type {(sold: string) => import('../common/season.js').Described} */
   const productOf = (sold) => products?.get(sold) ?? {name: sold};
   const label = (/** @type {string} */ item) => labelOf(pools?.get(item) ?? productOf(item), pools);
@@ -115,9 +115,9 @@ export function Door({query: {product, pool, all}}) {
     h(Title, {title: ['Door list: ', userText(label(name))], note: 'Refunded tickets are left out.'},
       !all && doorLinks(name),
       h(Button, {class: 'quiet', onPress: update}, 'Update'),
-      csvButtons((form) => whole && save(name, label, whole, form), !whole || !(places.data || places.failure)),
+      csvButtons((form) => whole && save(name, label, whole, form), !whole || !(catalog.data || catalog.failure)),
       h(Button, {disabled: !whole || whole.guests.length > MAX_PRINTED, onPress: () => print()}, 'Print')),
-    pool && whole && unlessPlace(pool),
+    pool && whole && cautionIfNoDoor(pool),
     loaded(reading, (list) => (whole ? h(Guests, {list, titleOf}) : looking(list)), {
       404: `There is no ${pool ? 'evening' : 'product'} with this name.`, 410: 'Orders were archived while the list was read. Please choose Update.',
     }),

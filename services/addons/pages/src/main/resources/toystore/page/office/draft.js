@@ -93,7 +93,7 @@ function discard(key = shown().key) {
   }
 }
 
-/** Makes a draft one that was never sent. */
+/** Gives a draft a new id, so that it no longer counts as sent. */
 const renew = (key = shown().key) => remember(key, JSON.stringify({...stored(key), id: newKey()}));
 
 function wasSent() {
@@ -101,7 +101,7 @@ function wasSent() {
   return id !== undefined && sentIds().includes(id);
 }
 
-/** A view needs new fields when this changes. */
+/** How often the draft was discarded. A view must create its fields anew when this number changes. */
 export const discards = () => shown().discards;
 
 /** @return {DraftName | undefined} undefined if it was sent before, so that the user must decide first */

@@ -57,11 +57,11 @@ function poolFields(first) {
  * @param {{label: string, name: string, hint?: string, required?: boolean, first: Values, typed: Values}} props
  */
 export function TimeField({label, name, hint, required, first, typed}) {
-  const moments = momentsAt(typed[name]);
-  const options = moments.map((ms, i) => [String(ms), `${i ? 'After' : 'Before'} they go back (${offsetName(ms)})`]);
+  const candidates = momentsAt(typed[name]);
+  const options = candidates.map((ms, i) => [String(ms), `${i ? 'After' : 'Before'} they go back (${offsetName(ms)})`]);
   return h('div', {class: 'time'},
     h(Field, {label, name, hint, required, type: 'datetime-local', max: '9999-12-30T00:00', step: /:.*:/.test(first[name]) ? 1 : undefined, defaultValue: first[name]}),
-    moments.length > 1 && h(Field, {
+    candidates.length > 1 && h(Field, {
       key: typed[name], label: 'The clocks show this time twice', name: `${name}-which`, options: [['', 'Please choose'], ...options], defaultValue: first[`${name}-which`],
     }));
 }

@@ -22,7 +22,7 @@ import {isWriting, write} from './writes.js';
  * @param {{account: import('./account.js').Account, units: number[], value: bigint, paid: bigint, contents: import('./basket.js').Contents,
  *     user: import('../common/api.js').Access}} props
  */
-function Terms({account, units, value, paid, contents: {lines, total}, user}) {
+function ExchangeDetails({account, units, value, paid, contents: {lines, total}, user}) {
   const {order} = account;
   const difference = total < value ? least(0n, total - paid) : total - value;
   const [chosen, payments] = difference < 0n ? chooseRepayment('Return it by', account, paid) : choosePayment('Payment', ['cash', 'card'], order.paid_by);
@@ -75,7 +75,7 @@ export function NewExchange({query: {number = '', units: ranges = ''}, user}) {
         : !isWriting() && account.tickets.some(({state}) => state !== 'valid') ? `One of these ${noun}s is cancelled. Please go back to the order.`
           : isUnsettled(account) && 'This free sale was interrupted. Please go back to the order, and finish it.';
       return obstacle ? h('p', {class: 'caution'}, obstacle)
-        : [basket((contents) => h(Terms, {account, units, value, paid, contents, user})), asking('exchange').question];
+        : [basket((contents) => h(ExchangeDetails, {account, units, value, paid, contents, user})), asking('exchange').question];
     }, {404: missing, 410: 'This order is archived, so it can no longer be exchanged.'}),
   ];
 }

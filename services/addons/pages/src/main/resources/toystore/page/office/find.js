@@ -7,7 +7,7 @@ import {orderNumberIn} from '../common/search.js';
 import {paymentOf} from './account.js';
 import {Failure, ignoring, read, readOrders, readPage, unitsLeft} from '../common/api.js';
 import {buyerOf, readable} from './counter.js';
-import {moment} from './dates.js';
+import {timeText} from './dates.js';
 import {capital, nounOf, productLines} from './labels.js';
 import {live} from './live.js';
 import {money, worth} from './money.js';
@@ -21,7 +21,7 @@ const PAGE = 10;
 /** A list shows only the first lines of a long checkout. */
 const LISTED_LINES = 10;
 const ORDERS_PER_REQUEST = 100;
-/** Of a customer or a reference. */
+/** The greatest length of a customer's id or of a reference. */
 const LONGEST_TEXT = 128;
 const CHECKOUT_ID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 
@@ -36,7 +36,7 @@ const orderTable = (orders) => table('Orders', [
   {title: 'Order', cell: (order) => orderLink(order.number)},
   {title: 'For', cell: (order) => productLines(order.name)},
   {title: 'Customer', cell: (order) => userText(readable(buyerOf(order).customer)) ?? '–'},
-  {title: 'Time', cell: (order) => moment(order.placed_at)},
+  {title: 'Time', cell: (order) => timeText(order.placed_at)},
   {title: 'Left', number: true, cell: (order) => `${quantity(unitsLeft(order))} of ${quantity(order.quantity)}`},
   {title: 'Before refunds', number: true, cell: (order) => (paymentOf(order) === 'free' ? 'Free' : worth(order.quantity, order.unit_price))},
 ], orders, (order) => order.number);

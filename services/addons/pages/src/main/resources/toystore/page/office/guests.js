@@ -3,7 +3,7 @@
 import {readRefunds} from './account.js';
 import {Failure, forEach, ignoring, newestOrder, oldestOrder, read, readAll, readPage, unitsLeft} from '../common/api.js';
 import {buyerOf} from './counter.js';
-import {moment, now} from './dates.js';
+import {timeText, now} from './dates.js';
 import {packed} from './units.js';
 
 /**
@@ -32,7 +32,7 @@ export async function beginList(filter) {
   const list = {guests: [], units: 0, timeMs, first: oldest?.number ?? 0, last: newest?.number ?? -1, after: (oldest?.number ?? 0) - 1};
   if (oldest) {
     return {...list, gap: oldest.number === 0 ? undefined
-      : `This list may be incomplete: the orders before number ${oldest.number} of ${moment(oldest.placed_at)} are archived, and not in it.`};
+      : `This list may be incomplete: the orders before number ${oldest.number} of ${timeText(oldest.placed_at)} are archived, and not in it.`};
   }
   const archived = await read('/orders/0').then(() => false, (error) => {
     if (error instanceof Failure && !error.passing) {

@@ -13,7 +13,7 @@ const LONG_PAGE = 200;
  */
 
 /**
- * A product always gets `uses`, which tells it from a pool.
+ * A product always gets `uses`, because the page tells a product from a pool by that field.
  *
  * @param {Item} product
  * @return {Item}

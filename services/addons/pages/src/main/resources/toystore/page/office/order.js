@@ -5,7 +5,7 @@ import {quantity} from '../common/format.js';
 import {amountLeft, amountRefunded, readAccount, ticketsLeft, waysOf} from './account.js';
 import {read} from '../common/api.js';
 import {buyerOf, FREE_LABEL, isUnsettled, readable} from './counter.js';
-import {moment} from './dates.js';
+import {timeText} from './dates.js';
 import {instruction} from './instructions.js';
 import {capital, eveningLabel, nounOf, productLabel} from './labels.js';
 import {live} from './live.js';
@@ -28,7 +28,7 @@ const PAGE = 20;
  */
 
 /** @param {{time?: string, by?: string}} record */
-const whenOf = ({time, by}) => (time ? [moment(time), by && [' by ', userText(by)]] : '–');
+const whenOf = ({time, by}) => (time ? [timeText(time), by && [' by ', userText(by)]] : '–');
 
 /** @param {{number: number, account?: import('./account.js').Account, user: import('../common/api.js').Access}} props an archived order can be owed money too */
 function Owed({number, account, user}) {
@@ -132,7 +132,7 @@ export function OrderView({query: {number = ''}, user}) {
         h(Tickets, {account, user}),
         h('div', {class: 'halves'},
           h('section', {class: 'card', 'aria-labelledby': 'details'}, h('h2', {id: 'details'}, 'Details'), facts([
-            ['Price', `${money(order.unit_price)} each`], ['Time', moment(order.placed_at)], [account.exchanged ? 'Last difference' : 'Payment', userText(paymentName(order.paid_by))],
+            ['Price', `${money(order.unit_price)} each`], ['Time', timeText(order.placed_at)], [account.exchanged ? 'Last difference' : 'Payment', userText(paymentName(order.paid_by))],
             ['Customer', searchLink(buyerOf(order).customer)], ['Reference', searchLink(buyerOf(order).reference)],
             ['Sale', order.checkout && h('a', {href: linkTo('sale', {id: order.checkout})}, 'All its orders')],
           ])),

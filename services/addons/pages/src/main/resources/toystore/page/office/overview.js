@@ -17,7 +17,7 @@ import {liveTakings, NOTHING} from './takings.js';
 import {Unfinished} from './unfinished.js';
 import {kept, linkTo} from './view.js';
 
-/** Older sums say when they were counted. */
+/** If the sums are older than this, the page says when they were counted. */
 const FRESH_MS = 10_000;
 
 function Takings() {

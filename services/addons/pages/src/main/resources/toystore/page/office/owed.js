@@ -12,7 +12,7 @@ import {empty, loaded, paged, table, tiles, Title, userText} from './parts.js';
 import {linkTo} from './view.js';
 
 const PAGE = 50;
-/** The list reads all orders of the store. */
+/** The pause is long, because making the list reads all orders of the store. */
 const PAUSE_MS = 60_000;
 
 /** @return {Promise<{gap?: string, orders: (import('../common/api.js').Order & {owed: string})[]}>} */

@@ -92,11 +92,11 @@ export const table = (label, columns, rows, keyOf) => h('table', {'aria-label': 
 
 /**
  * @param {string} label what is paged
- * @param {string} place such as "Page 2"
+ * @param {string} position such as "Page 2"
  * @param {(() => void) | false} back
  * @param {(() => void) | false} forth
  */
-function pager(label, place, back, forth) {
+function pager(label, position, back, forth) {
   /** @type {(text: string, turn: (() => void) | false) => unknown} */
   const button = (text, turn) => h('button', {
     type: 'button', class: 'quiet', 'aria-disabled': !turn,
@@ -108,7 +108,7 @@ function pager(label, place, back, forth) {
     },
   }, text);
   return (back || forth) && h('nav', {class: 'pager', 'aria-label': `Pages of ${label}`},
-    button('Previous', back), h('span', {class: 'note', role: 'status'}, place), button('Next', forth));
+    button('Previous', back), h('span', {class: 'note', role: 'status'}, position), button('Next', forth));
 }
 
 /**
@@ -131,16 +131,16 @@ export const storePager = (label, cursors, next) =>
  * @return {[Row[], unknown]} the rows of the page, and the buttons
  */
 export function paged(label, rows, size) {
-  const place = kept(`page of ${label}`, () => ({first: 0}));
-  if (place.first >= rows.length) {
-    place.first = 0;
+  const cursor = kept(`page of ${label}`, () => ({first: 0}));
+  if (cursor.first >= rows.length) {
+    cursor.first = 0;
   }
   if (isPrinting()) {
     return rows.length > MAX_PRINTED ? [[], empty('This list is too long to print. Save it as CSV.')] : [rows, null];
   }
-  const end = Math.min(place.first + size, rows.length);
-  return [rows.slice(place.first, end), pager(label, `${quantity(place.first + 1)} to ${quantity(end)} of ${quantity(rows.length)}`,
-    place.first > 0 && (() => { place.first -= size; }), end < rows.length && (() => { place.first += size; }))];
+  const end = Math.min(cursor.first + size, rows.length);
+  return [rows.slice(cursor.first, end), pager(label, `${quantity(cursor.first + 1)} to ${quantity(end)} of ${quantity(rows.length)}`,
+    cursor.first > 0 && (() => { cursor.first -= size; }), end < rows.length && (() => { cursor.first += size; }))];
 }
 
 /** @param {{label: string, name: string, hint?: unknown, options?: [string, string][], defaultValue?: unknown}} props the others are those of the input */

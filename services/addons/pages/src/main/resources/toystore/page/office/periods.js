@@ -2,7 +2,7 @@
 
 import {hourAndMinute} from '../common/format.js';
 import {ignoring, oldestOrder, read} from '../common/api.js';
-import {DAY_MS, dayName, daysAfter, moment, now, today} from './dates.js';
+import {DAY_MS, dayName, daysAfter, timeText, now, today} from './dates.js';
 import {live, usualPause} from './live.js';
 import {cents} from './money.js';
 import {liveTakings} from './takings.js';
@@ -34,7 +34,7 @@ async function readMinutes(spanMs, before = {sums: [], more: false}) {
   let step = await read('/reports/minutes', before.after === undefined ? {since_ms: sinceMs} : {after: before.after}).catch(ignoring(410));
   if (!step) {
     const oldest = await oldestOrder();
-    gap = oldest ? `Orders before ${moment(oldest.placed_at)} are archived, and not shown.` : 'All orders are archived, and not shown.';
+    gap = oldest ? `Orders before ${timeText(oldest.placed_at)} are archived, and not shown.` : 'All orders are archived, and not shown.';
     step = oldest ? await read('/reports/minutes', {after: oldest.number - 1}) : {minutes: [], more: false};
   }
   const added = step.minutes.map((/** @type {{minute: string, sold: number, revenue: string}} */ {minute, sold, revenue}) =>

@@ -1,4 +1,4 @@
-// Holds a form against the store as it is now, just before the form is saved.
+// Checks a form against the store as it is now, just before the form is saved.
 
 import {Failure, forEach, ignoring, read, readAll} from '../common/api.js';
 import {counted, dayAndTime} from '../common/format.js';

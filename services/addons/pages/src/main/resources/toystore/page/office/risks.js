@@ -1,4 +1,4 @@
-// Names the stored set-ups that the store would refuse today.
+// Names the stored setups that the store would refuse today.
 
 import {ignoring, read} from '../common/api.js';
 import {h} from '../common/elements.js';

@@ -34,7 +34,7 @@ function packed(parts) {
     requests.at(-1)?.push(...part);
     room -= size;
   }
-  // Any other change of an item would raise the version that its count expects.
+  // Changes with `if_version` go first, because any other change of the item would raise the version that they expect.
   const rank = (/** @type {object} */ change) => ('if_version' in change ? 0 : 1);
   return requests.map((changes) => changes.sort((a, b) => rank(a) - rank(b)));
 }

@@ -7,7 +7,7 @@ import {exchangeOf, handedIn, paymentOf, readRefunds} from './account.js';
 import {readOrders} from '../common/api.js';
 import {basket, sumLine} from './basket.js';
 import {saleOf} from './counter.js';
-import {moment} from './dates.js';
+import {timeText} from './dates.js';
 import {instruction} from './instructions.js';
 import {nounOf, productLabel, ticketsIn} from './labels.js';
 import {live} from './live.js';
@@ -32,7 +32,7 @@ function latestSales(orders) {
   return latest.length > 0 && h('section', {class: 'card', 'aria-labelledby': 'latest'}, h('h2', {id: 'latest'}, 'Latest sales at the counters'), table('Latest sales', [
     {title: 'Order', cell: (order) => orderLink(order.number)},
     {title: 'Sold', cell: (order) => h('a', {href: linkTo('sale', {id: order.checkout})}, `${quantity(order.quantity)} × `, productLabel(order.name))},
-    {title: 'Time', cell: (order) => moment(order.placed_at)},
+    {title: 'Time', cell: (order) => timeText(order.placed_at)},
     {title: 'Payment', number: true, cell: (order) =>
       (paymentOf(order) === 'free' ? 'Free' : `${worth(order.quantity, order.unit_price)} ${paymentOf(order)}`)},
   ], latest, (order) => order.number));

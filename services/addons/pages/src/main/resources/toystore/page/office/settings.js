@@ -79,10 +79,10 @@ export function timeIn(values, field, first = 'none') {
   if (!values[field]) {
     return 'none';
   }
-  const moments = momentsAt(values[field]);
-  const ms = moments.length === 1 ? moments[0] : moments.find((one) => String(one) === values[`${field}-which`]);
+  const candidates = momentsAt(values[field]);
+  const ms = candidates.length === 1 ? candidates[0] : candidates.find((one) => String(one) === values[`${field}-which`]);
   if (ms === undefined) {
-    throw moments.length === 0
+    throw candidates.length === 0
       ? new Mistake(field, 'This time does not exist, because the clocks go forward. Please choose another.')
       : new Mistake(`${field}-which`, 'The clocks go back, so they show this time twice. Please choose one.');
   }

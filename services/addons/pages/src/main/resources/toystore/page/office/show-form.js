@@ -15,13 +15,13 @@ import {admittedAt, pastOf} from './review.js';
 import {storedRisks} from './risks.js';
 import {reviewing} from './save.js';
 import {Mistake, nameIn} from './settings.js';
-import {hasEnded, isUnsold, MAX_PLACES, namesOf, otherRules, readShow} from './show.js';
+import {hasEnded, isUnsold, MAX_SEATS, namesOf, otherRules, readShow} from './show.js';
 import {newsOf} from './show-news.js';
 import {formOf, rowsOf, ShowPlan} from './show-plan.js';
 import {kept, linkTo, showAndFocus} from './view.js';
 
 const MAX_ROWS = {starts: 100, kind: 20};
-const PLACES = wholeNumber(1, MAX_PLACES);
+const SEATS = wholeNumber(1, MAX_SEATS);
 
 /**
  * @typedef {import('./parts.js').Values} Values
@@ -104,11 +104,11 @@ function Form({user, evening, show}) {
       rows('starts', 'evening', (i, required) => [
         time(`Evening ${i + 1} begins`, `starts-${i}`, {required}),
         time('Sale closes (optional)', `closes-${i}`),
-        field('All seats', `places-${i}`, {...PLACES, required}),
-        field('For guests', `guests-${i}`, wholeNumber(0, MAX_PLACES)),
+        field('All seats', `places-${i}`, {...SEATS, required}),
+        field('For guests', `guests-${i}`, wholeNumber(0, MAX_SEATS)),
         field('Note (optional)', `note-${i}`, {...text(200), placeholder: i || evening ? '' : 'Such as Premiere'}),
         rowsOf(first, `part-${i}`).map((k) =>
-          field(`Seats of ${show.pools.get(first[`part-${i}-${k}`])?.title ?? first[`part-${i}-${k}`]}`, `share-${i}-${k}`, {...wholeNumber(0, MAX_PLACES), required})),
+          field(`Seats of ${show.pools.get(first[`part-${i}-${k}`])?.title ?? first[`part-${i}-${k}`]}`, `share-${i}-${k}`, {...wholeNumber(0, MAX_SEATS), required})),
         mayRemove(i) && choice('Remove this evening', `remove-${i}`),
         notes(differs(`guests-${i}`) && `The guests have ${differs(`guests-${i}`)}. A number for guests sets both.`),
       ])),
@@ -116,7 +116,7 @@ function Form({user, evening, show}) {
       rows('kind', 'kind', (i, required) => [
         field(`Kind ${i + 1}`, `kind-${i}`, {...text(200), required}),
         field(CURRENCY ? `Price in ${CURRENCY}` : 'Price', `price-${i}`, {...priceField(first[`price-${i}`]), required}),
-        field('Seats it takes', `takes-${i}`, {...PLACES, placeholder: '1', readOnly: Boolean(first[`kind-${i}`])}),
+        field('Seats it takes', `takes-${i}`, {...SEATS, placeholder: '1', readOnly: Boolean(first[`kind-${i}`])}),
         first[`kind-${i}`] && choice('Stop selling it', `stop-${i}`),
         notes(differs(`price-${i}`) && `The price is ${differs(`price-${i}`)}. Leave it empty to keep these, or type one for all evenings above.`,
           differs(`takes-${i}`) && `The seats that it takes are ${differs(`takes-${i}`)}. A new evening gets those of the last one.`,
@@ -124,13 +124,13 @@ function Form({user, evening, show}) {
       ])),
     group('Pass', first['pass-price'] ? '' : 'A pass takes one seat of every evening. Leave its price empty for no pass.',
       field('Price of a pass', 'pass-price', priceField(first['pass-price'])),
-      field('Most passes', 'passes', {...wholeNumber(0, MAX_PLACES), hint: 'Leave it empty to sell them while seats are free.'}),
+      field('Most passes', 'passes', {...wholeNumber(0, MAX_SEATS), hint: 'Leave it empty to sell them while seats are free.'}),
       first['pass-price'] && choice('Stop selling the pass', 'stop-pass'),
       notes(endedPasses.length > 0 && `The sale of ${namesOf(endedPasses, show.pools)} has ended.${show.pass ? '' : ' A price here adds a new pass for the coming evenings.'}`,
         otherPasses.length > 0 && `These fields ${show.pass ? `are those of ${namesOf([show.pass], show.pools)}, and ` : ''}do not change ${namesOf(otherPasses, show.pools)}.`)),
     group('Sale', 'These rules hold for all evenings together.',
       time('Opens', 'opens_at', {hint: 'Leave it empty to open at once.'}),
-      field('Limit for each customer', 'limit', {...PLACES, hint: 'In seats. A pass counts as one.'}),
+      field('Limit for each customer', 'limit', {...SEATS, hint: 'In seats. A pass counts as one.'}),
       h(Choice, {label: 'Buyers can wait in a queue', hint: 'All who come before the opening get their positions by a draw.', name: 'queue', defaultChecked: Boolean(opened.queue)}),
       notes(...otherRules(show, now()))),
     h('div', {class: 'actions'},

@@ -7,7 +7,7 @@ import {DAY_MS, localTime} from './dates.js';
 import {changed, lastingEffects} from './effects.js';
 import {cents, decimal, money, typable} from './money.js';
 import {defaultClose, Mistake, nameIn, settingsOf, timeIn, timeValues, WORDS} from './settings.js';
-import {bottlenecks, countOf, heldBack, isComing, isUnplanned, isUnsold, MAX_PLACES, MAX_POOLS, namesOf, otherRules, ownSize, QUEUE, sentUnits, takes, titleOf} from './show.js';
+import {bottlenecks, countOf, heldBack, isComing, isUnplanned, isUnsold, MAX_SEATS, MAX_POOLS, namesOf, otherRules, ownSize, QUEUE, sentUnits, takes, titleOf} from './show.js';
 
 /**
  * @typedef {import('./parts.js').Values} Values
@@ -47,16 +47,16 @@ const variantsOf = (offers, word) => [...new Set(offers.map(word))].map((value) 
 const costOf = ({ticket}) => money(String(ticket.price));
 
 /** @param {Offer} offer */
-const placesOf = ({ticket, evening}) => String(takes(ticket, evening.hall));
+const seatsOf = ({ticket, evening}) => String(takes(ticket, evening.hall));
 
 /** @type {(field: string, value: string, variants: string[]) => Values} a field for things that differ is empty, and has a text that names them */
 const oneOrAll = (field, value, variants) => (variants.length > 1 ? {[field]: '', [`${field}-differs`]: variants.join('; ')} : {[field]: value});
 
 /** @type {(evening: Evening, field: string) => Values} */
 function guestValues(evening, field) {
-  const [places, tickets] = [Math.max(0, heldBack(evening)), ownSize(evening.guest)];
-  return places === tickets ? {[field]: evening.guest ? String(tickets) : ''}
-    : {[field]: '', [`${field}-differs`]: `${counted(places, 'seat')} held back, but ${counted(tickets, 'ticket')}`};
+  const [seats, tickets] = [Math.max(0, heldBack(evening)), ownSize(evening.guest)];
+  return seats === tickets ? {[field]: evening.guest ? String(tickets) : ''}
+    : {[field]: '', [`${field}-differs`]: `${counted(seats, 'seat')} held back, but ${counted(tickets, 'ticket')}`};
 }
 
 /** @type {(evenings: Evening[]) => Values[]} */
@@ -65,7 +65,7 @@ const kindValues = (evenings) => [...kindsOf(evenings)].map(([title, latest], i)
   const lacking = evenings.filter((evening) => !offers.some((offer) => offer.evening === evening));
   return {
     [`kind-${i}`]: title, ...lacking.length > 0 && {[`kind-${i}-lacking`]: daysOf(lacking)},
-    ...oneOrAll(`price-${i}`, typable(String(latest.ticket.price)), variantsOf(offers, costOf)), ...oneOrAll(`takes-${i}`, placesOf(latest), variantsOf(offers, placesOf)),
+    ...oneOrAll(`price-${i}`, typable(String(latest.ticket.price)), variantsOf(offers, costOf)), ...oneOrAll(`takes-${i}`, seatsOf(latest), variantsOf(offers, seatsOf)),
   };
 });
 
@@ -82,7 +82,7 @@ export function formOf({evenings, queue, pass}, chosen, nowMs) {
   const rows = evenings.filter((evening) => isComing(evening, nowMs) || (evening.hall.name === chosen && !evening.hall.called_off));
   return Object.assign(
     {title: evenings[0]?.hall.group ?? '', limit: String(queue?.limit || ''), queue: queue?.queue ? 'on' : ''}, timeValues('opens_at', queue?.opens_at),
-    pass && {'pass-price': typable(String(pass.price)), passes: ownSize(pass) < MAX_PLACES ? String(ownSize(pass)) : ''},
+    pass && {'pass-price': typable(String(pass.price)), passes: ownSize(pass) < MAX_SEATS ? String(ownSize(pass)) : ''},
     ...rows.flatMap(({hall, shares}, i) => [
       {[`hall-${i}`]: hall.name, [`note-${i}`]: hall.title ?? '', [`places-${i}`]: String(ownSize(hall))}, guestValues(rows[i], `guests-${i}`),
       timeValues(`starts-${i}`, hall.starts_at), timeValues(`closes-${i}`, hall.closes_at),
@@ -376,7 +376,7 @@ export class ShowPlan {
       throw new Mistake(`closes-${i}`, closesMs <= opensMs ? 'The sale must close after it opens.' : 'This time has passed.');
     }
     this.say(this.edited(`starts-${i}`) && Date.parse(starts) < this.nowMs && `${day} has passed. Please check the date.`);
-    this.setPlaces(evening, i, day);
+    this.setSeats(evening, i, day);
     this.kinds.filter((k) => !values[`stop-${k}`] && (isNew || !first[`kind-${k}`])).forEach((k) => this.addTicket(evening, k));
   }
 
@@ -396,7 +396,7 @@ export class ShowPlan {
     }
     for (const item of [hall, open, ...shares, guest, ...tickets].flatMap((one) => one ?? [])) {
       const present = settingsOf(item);
-      // The times of the last day belong to the evening. An earlier one, such as the end of a presale, stays.
+      // Sale times from a day before the evening onwards move with it. An earlier time, such as the end of a presale, stays.
       const times = Object.fromEntries(/** @type {const} */ (['opens_at', 'closes_at']).flatMap((field) => {
         const isClose = item === hall && field === 'closes_at';
         const ms = Date.parse(present[field]);
@@ -415,30 +415,30 @@ export class ShowPlan {
   }
 
   /** @type {(evening: Evening, i: number, day: string) => void} */
-  setPlaces(evening, i, day) {
+  setSeats(evening, i, day) {
     const {hall, guest, tickets} = evening;
     /** @type {(field: string, item: Item | undefined) => number} */
     const growth = (field, item) => (this.edited(field) ? Number(this.values[field]) - ownSize(item) : 0);
     const [more, moreGuests] = [growth(`places-${i}`, hall), growth(`guests-${i}`, guest)];
-    const [places, guests] = [ownSize(hall) + more, ownSize(guest) + moreGuests];
+    const [seats, guests] = [ownSize(hall) + more, ownSize(guest) + moreGuests];
     const setsGuests = this.edited(`guests-${i}`);
     // The guests' tickets and the seats that are held back can differ. A typed number sets both.
     const moreHeld = setsGuests ? guests - heldBack(evening) : 0;
-    if ((moreGuests || moreHeld || (more && evening.open)) && guests >= places) {
+    if ((moreGuests || moreHeld || (more && evening.open)) && guests >= seats) {
       throw new Mistake(`guests-${i}`, 'The seats for guests are a part of all seats, and must leave at least one for the public.');
     }
-    this.say(more !== 0 && `${day} has ${counted(places, 'seat')} in place of ${places - more}.`,
+    this.say(more !== 0 && `${day} has ${counted(seats, 'seat')} in place of ${seats - more}.`,
       (moreGuests !== 0 || moreHeld !== 0) && tickets.length > 0 && `${day} holds ${counted(guests, 'seat')} back for guests.`,
-      evening.open && moreHeld !== moreGuests && `“${titleOf(evening.open)}” of ${day} has ${counted(places - guests, 'seat')} in place of ${ownSize(evening.open)}.`);
+      evening.open && moreHeld !== moreGuests && `“${titleOf(evening.open)}” of ${day} has ${counted(seats - guests, 'seat')} in place of ${ownSize(evening.open)}.`);
     this.adjust(hall, more, `places-${i}`);
     this.adjust(evening.open, more - moreHeld, more < 0 ? `places-${i}` : `guests-${i}`);
     this.adjust(guest, moreGuests, `guests-${i}`);
     if (moreHeld && !evening.open) {
       // Refunds of earlier sales would not return to a new share, so nobody could buy their seats again.
-      if (hall.quantity < places) {
+      if (hall.quantity < seats) {
         throw new Mistake(`guests-${i}`, 'This evening began to sell without seats for guests. Please give them free tickets under Sell.');
       }
-      evening.open = this.add(`${hall.name}, public`, {title: 'Public', part_of: hall.name, quantity: places - guests});
+      evening.open = this.add(`${hall.name}, public`, {title: 'Public', part_of: hall.name, quantity: seats - guests});
       this.join([...tickets, ...evening.passes], evening.open);
     }
     if (moreGuests && !guest) {
@@ -474,7 +474,7 @@ export class ShowPlan {
       throw new Mistake(`price-${k}`, 'Please type the price for the new evening.');
     }
     const price = priceIn(typedPrice || String(last?.ticket.price));
-    const each = Number(last && this.first[`takes-${k}-differs`] ? placesOf(last) : this.values[`takes-${k}`] || 1);
+    const each = Number(last && this.first[`takes-${k}-differs`] ? seatsOf(last) : this.values[`takes-${k}`] || 1);
     if (each > ownSize(evening.open ?? evening.hall)) {
       throw new Mistake(`takes-${k}`, 'Nobody could buy this ticket, because an evening has fewer seats.');
     }

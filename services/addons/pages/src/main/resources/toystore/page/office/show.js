@@ -1,4 +1,4 @@
-// How the store holds a show.
+// How the store represents a show.
 //
 // Each evening is a pool, its hall. If it holds seats back for guests, a share has the public's
 // seats, and every ticket takes that too, except a guest's. One unlimited pool carries the limit, the
@@ -13,7 +13,7 @@ import {differing, settingsOf, WORDS} from './settings.js';
 
 export const MAX_POOLS = 32;
 /** The most seats in a field. Release 2.0.0 gave this own stock to a ticket that only its evening limits. */
-export const MAX_PLACES = 1_000_000;
+export const MAX_SEATS = 1_000_000;
 /** The title of the unlimited pool that has the rules of a whole show. */
 export const QUEUE = 'Queue';
 const MAX_NAMED = 5;

@@ -57,12 +57,12 @@ const FIGURES = [
  */
 export function liveLists(filter) {
   const key = `lists${queryOf(filter)}`;
-  const place = kept(key, () => /** @type {{products: string[], pools: string[], shown?: import('./live.js').Live<Lists>}} */ ({products: [], pools: []}));
-  const after = {products: place.products.at(-1), pools: place.pools.at(-1)};
+  const paging = kept(key, () => /** @type {{products: string[], pools: string[], shown?: import('./live.js').Live<Lists>}} */ ({products: [], pools: []}));
+  const after = {products: paging.products.at(-1), pools: paging.pools.at(-1)};
   const lists = live(`${key} ${queryOf(after)}`, () => readLists(filter, after));
   // Both lists stay while one of them turns its page.
-  place.shown = lists.data || lists.failure ? lists : place.shown;
-  return {...place.shown, pager: (list) => storePager(list, place[list], lists.data?.[list].next)};
+  paging.shown = lists.data || lists.failure ? lists : paging.shown;
+  return {...paging.shown, pager: (list) => storePager(list, paging[list], lists.data?.[list].next)};
 }
 
 /**

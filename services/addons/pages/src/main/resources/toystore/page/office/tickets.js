@@ -6,7 +6,7 @@ import {dayAndTime} from '../common/format.js';
 import {callOffsOf, startOf} from '../common/season.js';
 import {cancelledUnits} from './account.js';
 import {readPage, unitsLeft} from '../common/api.js';
-import {moment} from './dates.js';
+import {timeText} from './dates.js';
 import {drafted} from './draft.js';
 import {capital, described, eveningLabel, nounOf, productLabel} from './labels.js';
 import {live} from './live.js';
@@ -52,7 +52,7 @@ export function ticketState({name, state, admissions}) {
 
 /** @param {Ticket} ticket */
 export const admissionsOf = ({name, admissions}) => (admissions.length === 0 ? '–'
-  : admissions.map(({at, time, by}) => h('p', {}, at === name ? productLabel(at) : eveningLabel(at), h('span', {class: 'note'}, ` · admitted ${moment(time)}`, by && [' by ', userText(by)]))));
+  : admissions.map(({at, time, by}) => h('p', {}, at === name ? productLabel(at) : eveningLabel(at), h('span', {class: 'note'}, ` · admitted ${timeText(time)}`, by && [' by ', userText(by)]))));
 
 /** @type {(ticked: Set<number>, unit: number) => void} */
 function tick(ticked, unit) {

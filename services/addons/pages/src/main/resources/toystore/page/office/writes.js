@@ -132,7 +132,7 @@ async function send(write, repeated) {
       return proceed(write, await (write.sizes?.length ? postCounts(write, write.sizes) : post(write.path, write.body, write.key, write.proof)));
     } catch (error) {
       if (error instanceof Failure && write.doneIf && error.details.reason === write.doneIf) {
-        // The store answers a repeated key with a success, so this refund was somebody else's.
+        // The store would answer a repeat of this page's own request with a success, so somebody else has made this refund.
         const isTheirs = write.doneIf === 'already_refunded' && !write.rest?.length;
         return proceed(isTheirs ? {...write, done: `Somebody else has just finished ${write.what}. Please ask them before any money changes hands.`} : write);
       }

@@ -6,7 +6,7 @@ import {announce, Button} from '../common/controls.js';
 import {h, Panel} from '../common/elements.js';
 import {cost, countdown, listed, price, quantity, sentence} from '../common/format.js';
 import {offerOf, titleOf} from './offers.js';
-import {Place} from './place.js';
+import {Position} from './place.js';
 import {mustWait} from './queue.js';
 import {isOnlyInMemory} from '../common/saved.js';
 import {whyNone} from './stock.js';
@@ -38,11 +38,11 @@ const named = (lines) => listed(lines.map((line) => `${quantity(line.quantity)} 
 
 /** @param {{products: Products, loaded: boolean}} props */
 export function Basket({products, loaded}) {
-  const {key, lines, later = [], step, place, reservation, notice, problem} = basket();
-  const total = (reservation ?? place)?.total ?? totalOf(lines, products);
+  const {key, lines, later = [], step, place: position, reservation, notice, problem} = basket();
+  const total = (reservation ?? position)?.total ?? totalOf(lines, products);
   const open = !isFixed();
-  const loading = !reservation && !place && !loaded;
-  const entry = place || reservation ? undefined : mustWait(lines, (name) => products.get(name)?.quantity);
+  const loading = !reservation && !position && !loaded;
+  const entry = position || reservation ? undefined : mustWait(lines, (name) => products.get(name)?.quantity);
   const others = entry ? [...lines.filter((line) => !entry.lines.includes(line)), ...later] : later;
   const seconds = secondsLeft();
   // A checkout does not say that a call-off has ended it.
@@ -60,10 +60,10 @@ export function Basket({products, loaded}) {
         !loading && h('span', {class: 'number'}, price(totalOf([lines[i]], products)))))),
       h('p', {class: 'line total'}, 'Total', !loading && h('span', {class: 'number'}, price(total))),
       // The countdown replaces Reserve, so that Pay never appears under the pointer.
-      reservation && h('p', {class: reservation.turn ? 'countdown place' : 'countdown'},
+      reservation && h('p', {class: reservation.turn ? 'countdown position' : 'countdown'},
         reservation.turn && h('strong', {}, 'It is your turn'),
         'Reserved for ', h('b', {role: 'timer', class: 'number'}, seconds === undefined ? '…' : countdown(seconds))),
-      place ? h(Place) : h('div', {class: 'buttons'},
+      position ? h(Position) : h('div', {class: 'buttons'},
         reservation ? button(`Pay ${price(total)}`, () => finish(key, 'confirm'))
           : entry ? button('Join the queue', () => reserve(key, totalOf(entry.lines, products), entry.lines))
             : button('Reserve', () => reserve(key, total, lines)),
@@ -72,7 +72,7 @@ export function Basket({products, loaded}) {
     ],
     h('p', {key: 'status', role: 'status', class: problem ? 'problem' : open ? '' : 'note'},
       calledOff ? `“${titleOf(calledOff.name)}” is no longer sold, because of a call-off. This basket was not bought.`
-        : problem ? sentence(problem) : step ? PROGRESS[step] : place ? waiting() : reservation ? advice(seconds) : notice),
+        : problem ? sentence(problem) : step ? PROGRESS[step] : position ? waiting() : reservation ? advice(seconds) : notice),
     problem && step && step !== 'release' && h('div', {class: 'buttons'}, h(Button, {class: 'quiet', onPress: () => stopStep(key)}, 'Stop waiting'))));
 }
 

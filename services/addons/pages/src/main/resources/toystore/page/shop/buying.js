@@ -94,7 +94,8 @@ async function attempt({key, body, stopped}, repeated) {
     return response;
   };
   if (stopped) {
-    // If the key has bought, a reservation gets 422. Otherwise it uses up the key, so that no delayed attempt can buy.
+    // If a purchase with this key has succeeded, the store answers a reservation with 422. Otherwise the reservation
+    // uses up the key, so that no delayed attempt can buy.
     const reservation = await post('/checkouts', {...body, confirm: undefined});
     if (reservation.ok) {
       await post(`/checkouts/${(await reservation.json()).data.id}/release`, {});

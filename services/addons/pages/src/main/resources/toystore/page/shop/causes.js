@@ -8,7 +8,7 @@
  */
 
 /**
- * The page can learn of an obstacle later than of the refusal. So only a change for the better ends one.
+ * The page can get a refusal before it sees the cause, such as an empty stock. So a refusal ends only when the conditions improve.
  *
  * @param {Conditions} before
  * @param {Conditions} now

@@ -34,7 +34,7 @@ const STOPPED = 'you have stopped waiting. If the store already has your payment
  * @property {'reserve' | 'confirm' | 'release'} [step] the request whose outcome is unknown
  * @property {Record<string, unknown>} [body] the body of this request
  * @property {Line[]} [later] the lines that cannot wait in the queue of the others, and return when those are done
- * @property {{id: string, total: number, ahead?: number}} [place] its checkout, while that waits in a queue
+ * @property {{id: string, total: number, ahead?: number}} [place] its checkout and its position, while it waits in a queue. Browsers have saved baskets with this field name
  * @property {{id: string, total: number, turn?: boolean}} [reservation] with `turn` if it comes from a queue
  * @property {string} [notice] how the last checkout ended
  * @property {string} [receipt] the id of that checkout, if it was paid
@@ -62,8 +62,8 @@ export const basket = () => /** @type {Basket | null} */ (load('basket')) ?? {ke
 
 /** @return {boolean} whether the lines are fixed, because they wait, or are or may be reserved */
 export function isFixed() {
-  const {step, place, reservation} = basket();
-  return Boolean(step || place || reservation);
+  const {step, place: position, reservation} = basket();
+  return Boolean(step || position || reservation);
 }
 
 /** @return {number | undefined} undefined until the store has told this tab */
@@ -165,7 +165,7 @@ async function send() {
   askedMs = performance.now();
   jitter = jittered(1);
   failures = data || error ? 0 : failures + 1;
-  // The network of a phone returns later than its screen.
+  // A phone's network wakes up later than its screen, so the page stays `woken` until it gets an answer.
   woken ||= hadWoken && failures > 0;
   const now = basket();
   if (now.key !== sent.key || now.step !== sent.step || now.place?.id !== sent.place?.id) {
@@ -185,8 +185,8 @@ async function send() {
  * @param {Basket} basket
  * @return {Promise<{data?: Checkout, error?: Refusal}>} neither if the outcome is unknown
  */
-async function request({key, step, body, place, reservation}) {
-  const id = (reservation ?? place)?.id;
+async function request({key, step, body, place: position, reservation}) {
+  const id = (reservation ?? position)?.id;
   const path = id ? `/checkouts/${id}${step ? `/${step}` : ''}` : '/checkouts';
   try {
     const response = await ask(path, step && {
@@ -199,7 +199,7 @@ async function request({key, step, body, place, reservation}) {
       answer.data.time = timeOf(response);
     }
     // The checkout has ended in another way. If it is confirmed, the customer needs its orders.
-    return id && step && response.status === 409 ? request({key, lines: [], place, reservation}) : answer;
+    return id && step && response.status === 409 ? request({key, lines: [], place: position, reservation}) : answer;
   } catch {
     return {};
   }
@@ -211,8 +211,8 @@ async function request({key, step, body, place, reservation}) {
  * @return {Basket}
  */
 function afterAnswer(before, {id, state, total, lines, expires_in: seconds, ahead, time}) {
-  const {key, later = [], step, body, place, reservation} = before;
-  const queued = Boolean(place || body?.wait);
+  const {key, later = [], step, body, place: position, reservation} = before;
+  const queued = Boolean(position || body?.wait);
   if (state === 'waiting') {
     return {key, lines, later, place: {id, total, ahead}};
   }
@@ -231,7 +231,7 @@ function afterAnswer(before, {id, state, total, lines, expires_in: seconds, ahea
   }
   const expired = state === 'expired';
   if (!expired && step !== 'release') {
-    return reopened(before, `The store has ended your ${place ? 'wait in the queue' : 'reservation'}. Nothing was bought.`);
+    return reopened(before, `The store has ended your ${position ? 'wait in the queue' : 'reservation'}. Nothing was bought.`);
   }
   return reopened(before, queued ? (expired ? WAIT_ENDED : 'You have left the queue. Nothing was bought.')
     : `The reservation ${expired ? 'has expired' : 'is released'}. Nothing was bought.`);
@@ -243,12 +243,12 @@ function afterAnswer(before, {id, state, total, lines, expires_in: seconds, ahea
  * @return {Basket}
  */
 function afterRefusal(before, refusal) {
-  const {key, lines, later = [], place, reservation} = before;
+  const {key, lines, later = [], place: position, reservation} = before;
   const problem = explain(refusal, lines);
-  if (place || reservation) {
+  if (position || reservation) {
     return refusal.code === 404
-      ? reopened(before, `The store no longer knows this ${place ? 'position in the queue' : 'reservation'}.`)
-      : {key, lines, later, place, reservation, problem};
+      ? reopened(before, `The store no longer knows this ${position ? 'position in the queue' : 'reservation'}.`)
+      : {key, lines, later, place: position, reservation, problem};
   }
   doubtOffers(refusal.reason);
   // The key stays: a refusal such as 401 does not say what became of an earlier attempt.
@@ -264,12 +264,12 @@ const reopened = ({lines, later = []}, notice) =>
   ({key: newKey(), lines: [...lines, ...later].map(({name, quantity}) => ({name, quantity})), notice});
 
 function tick() {
-  const {lines, step, place} = basket();
+  const {lines, step, place: position} = basket();
   if (isFixed()) {
     const sinceMs = (performance.now() - askedMs) / jitter;
     const retryMs = Math.min(RETRY_MS * 2 ** Math.max(0, failures - 1), MAX_RETRY_MS);
     // Only the store decides that a reservation has expired.
-    const due = place && !step ? isTimeToAsk(lines, place.ahead, sinceMs) : sinceMs >= (step || !secondsLeft() ? retryMs : READ_MS);
+    const due = position && !step ? isTimeToAsk(lines, position.ahead, sinceMs) : sinceMs >= (step || !secondsLeft() ? retryMs : READ_MS);
     if (due || (woken && (failures === 0 || sinceMs >= retryMs))) {
       send();
     }

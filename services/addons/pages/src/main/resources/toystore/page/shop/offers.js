@@ -8,7 +8,7 @@ import {labelOf, wordsOf} from '../common/season.js';
 const PAGE = 1000;
 /** A page of this length costs the store little. */
 export const MAX_ROWS = 100;
-/** For more pools, their list needs fewer requests. */
+/** The page reads up to this many pools one by one. For more, reading the list of pools needs fewer requests. */
 const MAX_SINGLE_POOLS = 3;
 
 /**

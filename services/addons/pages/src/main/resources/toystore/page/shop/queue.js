@@ -9,12 +9,12 @@ const MIN_SPREAD_MS = 4000;
 const MAX_SPREAD_MS = 60_000;
 const SPREAD_MS_PER_WAITING = 5;
 const MIN_PAUSE_MS = 3000;
-const PAUSE_MS_PER_PLACE = 20;
+const PAUSE_MS_PER_POSITION = 20;
 /** Even with jitter and in a hidden tab, a customer learns of the turn with most of its ten minutes left. */
 const MAX_PAUSE_MS = 45_000;
 const MIN_HIDDEN_PAUSE_MS = 20_000;
-/** Where in a spread this page asks. */
-const SHARE = Math.random();
+/** Pages spread their requests after an opening over some time. This page waits for this fraction of that time. */
+const SPREAD_FRACTION = Math.random();
 
 /**
  * @typedef {import('./customer.js').Line} Line
@@ -26,7 +26,7 @@ const SHARE = Math.random();
  * @return {number} how long after an opening this page asks. The more people wait, the more their requests are spread
  */
 export const afterOpeningMs = (queue) =>
-  OPENING_MS + SHARE * Math.min(MIN_SPREAD_MS + SPREAD_MS_PER_WAITING * (queue?.waiting ?? 0), MAX_SPREAD_MS);
+  OPENING_MS + SPREAD_FRACTION * Math.min(MIN_SPREAD_MS + SPREAD_MS_PER_WAITING * (queue?.waiting ?? 0), MAX_SPREAD_MS);
 
 /**
  * @param {string} name
@@ -76,7 +76,7 @@ export function isTimeToAsk(lines, ahead, sinceMs) {
   const sinceOpeningMs = storeNow() - Date.parse(queue?.opens_at ?? '');
   const drawIsDue = sinceOpeningMs >= afterOpeningMs(queue) || (queue?.state === 'open' && !(sinceOpeningMs >= 0));
   const pauseMs = state === 'closed' || (ahead === undefined && drawIsDue) ? afterOpeningMs(queue) + MIN_PAUSE_MS
-    : MIN_PAUSE_MS + PAUSE_MS_PER_PLACE * (ahead ?? Infinity);
+    : MIN_PAUSE_MS + PAUSE_MS_PER_POSITION * (ahead ?? Infinity);
   const visibleMs = Math.min(pauseMs, MAX_PAUSE_MS);
   return sinceMs >= (document.hidden ? Math.max(2 * visibleMs, MIN_HIDDEN_PAUSE_MS) : visibleMs);
 }

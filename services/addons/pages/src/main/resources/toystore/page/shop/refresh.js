@@ -8,7 +8,7 @@ const TICK_MS = 500;
 /** The reserved and sold units can lag by 2 s, so a change needs two readings with this pause. */
 const MIN_PAUSE_MS = 3000;
 const MAX_PAUSE_MS = 30_000;
-/** Whoever waits in a queue learns what matters from the checkout. */
+/** The pause is long while the customer waits in a queue, because the checkout then tells the page what matters. */
 const WAITING_PAUSE_MS = 120_000;
 const TYPING_MS = 400;
 
