@@ -7,7 +7,10 @@ import { HttpError } from './web.ts';
 
 type Line = { name: string; quantity: number };
 
-/** The lines of the unpaid baskets up to this one. So the older of two simultaneous baskets stays. */
+/**
+ * Returns the lines of this basket and of the older ones, as far as they are unpaid. Newer baskets
+ * do not count, so the older of two simultaneous baskets is the one that stays.
+ */
 export function unpaidUpTo(id: string, oldestFirst: Checkout[]): Line[] {
   return oldestFirst
     .slice(0, oldestFirst.findIndex((one) => one.id === id) + 1)
@@ -15,17 +18,20 @@ export function unpaidUpTo(id: string, oldestFirst: Checkout[]): Line[] {
     .flatMap(({ lines }) => lines);
 }
 
-/** Counts by pool, or by product if it has none. One ticket alone fits, however large it is. */
+/**
+ * Whether the lines hold at most `most` seats of each pool, or of each product without a pool. A
+ * single ticket always fits, however many seats it has.
+ */
 export function fits(lines: Line[], season: Season, most: number): boolean {
   const held = new Map<string, number>();
   for (const { name, quantity } of lines) {
     const pools = season.poolsOf(name).map((pool) => pool.name);
     for (const stock of pools[0] ? pools : [name]) {
-      const places = quantity * Math.min(season.offer(name)?.places ?? 1, most);
-      held.set(stock, (held.get(stock) ?? 0) + places);
+      const seats = quantity * Math.min(season.offer(name)?.seats ?? 1, most);
+      held.set(stock, (held.get(stock) ?? 0) + seats);
     }
   }
-  return [...held.values()].every((places) => places <= most);
+  return [...held.values()].every((seats) => seats <= most);
 }
 
 export const tooMany = (most: number) =>

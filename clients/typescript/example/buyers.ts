@@ -14,12 +14,15 @@ export function withAsciiDomain(text: string): string {
   );
 }
 
-/** What a browser accepts in a field for an address. It cannot hide a second one, or a header. */
+/**
+ * Whether a browser would accept the text as a mail address. Such a text cannot hide a second
+ * address or a mail header.
+ */
 export function isAddress(text: string): boolean {
   return text.length <= 254 && /^[\w.!#$%&'*+/=?^`{|}~-]+@[a-z\d-]+(\.[a-z\d-]+)*$/i.test(text);
 }
 
-/** A browser also accepts ada@gmail and ada.@example.org, which get no mail. */
+/** A stricter check: a browser also accepts ada@gmail and ada.@example.org, which get no mail. */
 export function isWellFormed(text: string): boolean {
   const form = /^(?=.{1,64}@)[^.]+(\.[^.]+)*@((?!-)[^.]{1,63}(?<!-)\.)+[a-z][^.]+(?<!-)$/i;
   return isAddress(text) && form.test(text);
@@ -46,7 +49,8 @@ export async function replacedIn({ histories }: Records, basket: string): Promis
 }
 
 /**
- * Only the buyer and the seller may do this, because the address also gets replaced codes.
+ * Sets the address of a basket, and queues a mail with its tickets. Only the buyer and the seller
+ * may do this, because the address also gets the new codes of replaced tickets.
  *
  * @param replaced how many replacements the person who gave the address could know of
  */
@@ -58,7 +62,7 @@ export async function sendTo(
   replaced?: number,
 ): Promise<void> {
   replaced ??= await replacedIn(records, basket);
-  // The address comes first, so that no crash leaves the old one trusted.
+  // The shop writes the address first, so that a crash cannot leave the old address trusted.
   await records.addresses.set(basket, address);
   await records.trusted.set(basket, String(replaced));
   await records.outbox.insert(key, basket);

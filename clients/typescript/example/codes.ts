@@ -1,5 +1,5 @@
-// Who gets which codes. The buyer's browser gets all. A link or a mailbox may be in other hands,
-// which is the usual reason to replace a code.
+// Decides who gets which ticket codes. The buyer's browser gets all of them. A link or a mailbox
+// may be in a stranger's hands, which is the usual reason to replace a code.
 
 import type { ToyStore } from 'toystore-client';
 import { digest } from './news.ts';
@@ -7,10 +7,13 @@ import type { Records } from './records.ts';
 import type { Replacement, Sales } from './sales.ts';
 import { numberOf, type SoldTicket } from './tickets.ts';
 
-/** In a rush the feed never ends. */
+/** During a rush of buyers, a request might never reach the end of the feed without this limit. */
 const MOST_UNREAD_EVENTS = 10_000;
 
-/** Only somebody who has all these codes can compute it. So each new code ends the old proofs. */
+/**
+ * Only somebody who has all these codes can compute the proof. So each new code makes the earlier
+ * proofs invalid.
+ */
 const proofOf = (tickets: SoldTicket[]) => digest(tickets.map(({ code }) => code).join());
 
 export class Codes {
@@ -43,9 +46,12 @@ export class Codes {
     return replaced <= Number((await this.records.trusted.get(basket)) ?? 0);
   }
 
-  /** Also those that the shop has not read from the feed yet, or a link would show their codes. */
+  /**
+   * Returns the replacements of a basket's codes. It includes those that the feed reader has not
+   * handled yet, because an old link would otherwise show their new codes.
+   */
   private async replacements(basket: string, tickets: SoldTicket[]): Promise<Replacement[]> {
-    const after = await this.records.places.get('feed');
+    const after = await this.records.cursors.get('feed');
     const { replacements: found = [] } = await this.sales.history(basket);
     let count = 0;
     for await (const { id, type, data } of this.store.allEvents({ after, follow: false })) {

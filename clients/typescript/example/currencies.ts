@@ -1,7 +1,8 @@
 // How Stripe counts the money of each currency (https://docs.stripe.com/currencies).
 //
-// The store has two decimal places in every currency, so the shop calculates in cents, which are
-// hundredths also of a yen. Only the amounts that go to Stripe, or come from it, have its units.
+// The store has two decimals in every currency. So the shop calculates in cents, by which it means
+// hundredths, even of a yen. Only the amounts that go to Stripe, or come from it, are in Stripe's
+// units.
 
 import { fromCents, type Money } from 'toystore-client';
 
@@ -35,7 +36,10 @@ export function unitsOf(currency: string | null) {
 /** Writes cents as the store does, such as 15.99. */
 export const decimal = (cents: number): Money => fromCents(BigInt(cents));
 
-/** Shows bare numbers without a currency. It never rounds, so it also shows a fraction of a yen. */
+/**
+ * Returns a function that formats prices, as bare numbers if there is no currency. It never rounds,
+ * so it also shows a fraction of a yen.
+ */
 export function pricesIn(currency: string | undefined): (amount: Money) => string {
   const cents = { minimumFractionDigits: 2 };
   const style = currency ? ({ style: 'currency', currency } as const) : cents;

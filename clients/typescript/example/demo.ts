@@ -12,9 +12,9 @@ const store = new ToyStore(STORE_URLS.split(','), { ca, token: STORE_TOKEN || un
 const opens_at = new Date(Date.now() + 1000 * Number(DEMO_OPENS_IN)).toISOString();
 
 /** The tickets of one show also use the pool Run, which has its queue and its limit. */
-function ticket(group: string, title: string, price: string, evenings: string[], places = 1) {
+function ticket(group: string, title: string, price: string, evenings: string[], seats = 1) {
   const pools = group === STRINGS ? [...evenings, 'Run'] : evenings;
-  const uses = pools.map((name) => ({ name, quantity: places }));
+  const uses = pools.map((name) => ({ name, quantity: seats }));
   const name = `${evenings.join()} ${title.toLowerCase()}`;
   return { action: 'add', name, group, title, price, quantity: 100, uses } as const;
 }

@@ -1,5 +1,5 @@
 // Mails the tickets. A mail is first a record in the outbox, and stays there until it is sent. So a
-// crash loses no mail, though one right after the sending repeats it.
+// crash loses no mail, but the shop sends a mail twice if it crashes right after sending it.
 
 import { createHash } from 'node:crypto';
 import { createTransport, type NodemailerError, type SendMailOptions } from 'nodemailer';
@@ -21,7 +21,10 @@ const MOST_COPIES = 5;
 /** Buyers wait for their tickets, so the mails must follow soon when a server works again. */
 const MAX_PAUSE_MS = 600_000;
 const MAX_LONE_PAUSE_MS = 86_400_000;
-/** A server may take ten minutes to accept a mail (RFC 5321). Hanging up earlier repeats it. */
+/**
+ * A server may take ten minutes to accept a mail (RFC 5321). If the shop hung up earlier, the buyer
+ * could get the mail twice.
+ */
 const TIMEOUTS = { connectionTimeout: 30_000, socketTimeout: 600_000 };
 const ADVICE = 'Check SHOP_SMTP_URL, SHOP_MAIL_FROM, and your account at the mail server.';
 
@@ -73,7 +76,8 @@ export class Mailer {
   async faultOf(address: string): Promise<string | undefined> {
     if (!isWellFormed(address)) return ONE_ADDRESS;
     const { dns, from } = this.settings;
-    // A DNS that denies the shop's own domain too may know no public names at all.
+    // If the DNS does not know the shop's own domain either, it may know no public names at all.
+    // The shop then accepts the address.
     if (dns && (await hasDeadDomain(address, dns)) && !(await hasDeadDomain(from, dns))) {
       return `No mail can reach ${address}. Check the part after the @.`;
     }
@@ -104,7 +108,10 @@ export class Mailer {
     return workOff(this.records.outbox, this.tryToSend.bind(this), this.maxPauseMs.bind(this));
   }
 
-  /** If a refusal stays the same while other mails go out, its cause is in that one mail. */
+  /**
+   * Returns the longest pause between two tries of a mail. If the server keeps refusing it in the
+   * same way but accepts other mails, the cause is in this mail, and the shop tries less often.
+   */
   maxPauseMs(key: string): number {
     const refusal = this.refusals.get(key);
     return refusal && refusal.accepted < this.accepted ? MAX_LONE_PAUSE_MS : MAX_PAUSE_MS;
@@ -142,7 +149,7 @@ export class Mailer {
       }
       await sent.insert(key, new Date().toISOString());
     }
-    if (!(await addresses.get(basket))) await mails.purge(basket); // It was erased meanwhile.
+    if (!(await addresses.get(basket))) await mails.purge(basket); // The address was erased.
     await outbox.delete(key);
   }
 
@@ -157,7 +164,8 @@ export class Mailer {
     }
     const content = await this.content(key, basket, item);
     if (!content || content === 'later') return content;
-    // It may have been corrected meanwhile, and the content may be only for the new one.
+    // The shop reads the address again. Somebody may have corrected it meanwhile, and the mail may
+    // have codes that only the new address may get.
     const address = await addresses.get(basket);
     if (!address) return;
     const mail: SendMailOptions = {
@@ -180,7 +188,8 @@ export class Mailer {
       await this.records.mails.set(key, (message as Buffer).toString());
     }
     if (item) return;
-    // The buyer now has the tickets, so earlier failures are solved. Undelivered news is not.
+    // The buyer now has the tickets, so the shop deletes the problems about earlier mails with
+    // them. A problem about undelivered news stays.
     for (const one of await problems.keys()) {
       const isCopy = /^(-(copy|lost|resent)-.*)?-mail$/.test(one.slice(basket.length));
       if (one.startsWith(basket) && isCopy) await problems.delete(one);
@@ -247,14 +256,16 @@ const resend = (basket: string) =>
 const statusOf = (response = '') => /^\d{3}[ -]#?([45]\.\d+\.\d+)(?!\S)/.exec(response)?.[1] ?? '';
 
 /**
- * Whether this mailbox does not exist, or the basket is archived. Many servers also wait for the
- * recipient before they refuse the shop itself, so the number 550 alone does not tell.
+ * Whether the shop should give up, because the mailbox does not exist or the basket is archived.
+ * Status 550 alone does not show that: many servers refuse the shop itself only after it has named
+ * the recipient.
  */
 function isFinal(error: unknown): boolean {
   if (error instanceof PlaceLostError) return false;
   if (error instanceof StoreError) return error.details?.code === 410;
   const { command, response = '' } = error as NodemailerError;
-  // An address, a host or the name of Postfix's table does not say who is at fault.
+  // The words in an address, a host name or the name of Postfix's table do not say who is at fault,
+  // so the check ignores them.
   const words = response.replace(/\S+[@.]\S+|relay recipient table/gi, '');
   const isUnknown = statusOf(response)
     ? /^5\.1\.(1|2|3|6|10)$/.test(statusOf(response))
@@ -269,7 +280,10 @@ function nextStep(error: unknown, basket: string): string {
   return isFinal(error) ? `${next}\n${advice}` : `${next} ${ADVICE}\n${advice}`;
 }
 
-/** A server's text can repeat the address or the password, which must reach no log. */
+/**
+ * Describes an error without the server's text. That text can contain the address or the password,
+ * which must not reach a log file.
+ */
 function describe(error: unknown): string {
   const { command, response, responseCode, message } = error as NodemailerError;
   if (!response) return message;

@@ -26,7 +26,7 @@ import { createServer } from 'node:http';
 import { ToyStore } from 'toystore-client';
 import { isAddress } from './buyers.ts';
 import { Codes } from './codes.ts';
-import { Follower } from './follower.ts';
+import { FeedReader } from './feed-reader.ts';
 import { Mailer } from './mail.ts';
 import { News } from './news.ts';
 import { Payments, SESSION_SECONDS } from './payments.ts';
@@ -66,7 +66,7 @@ function address(name: string, otherwise: string): URL {
   return new URL(text.replace(/\/?$/, '/'));
 }
 
-/** The message must not repeat the address, which has a password. */
+/** The error message must not show the URL, because it contains a password. */
 function checkedServer(text: string): string {
   if (URL.canParse(text) && /^ *smtps?:\/\/[^/?#]*([/?][^#@]*)?$/i.test(text)) return text;
   throw new Error(
@@ -112,13 +112,13 @@ const mailSettings = { server, dns, from, url, venue: programme.venue };
 const mailer = new Mailer(sales, refunds, tickets, codes, catalog, records, mailSettings);
 const repairs = new Repairs(store, records, sales, refunds, tickets);
 const news = new News(catalog, records, sales);
-const follower = new Follower(store, records, sales, payments, refunds, repairs, news);
+const feedReader = new FeedReader(store, records, sales, payments, refunds, repairs, news);
 
 const shop = routes({
   store,
   records,
   sales,
-  follower,
+  feedReader,
   payments,
   refunds,
   tickets,
@@ -129,12 +129,12 @@ const shop = routes({
   catalog,
   webhookSecret: setting('STRIPE_WEBHOOK_SECRET'),
   turnSeconds: count('SHOP_TURN_SECONDS', 300, 86_400),
-  mostPlaces: count('SHOP_MOST_PLACES', 10, 1_000_000),
+  mostSeats: count('SHOP_MOST_PLACES', 10, 1_000_000),
 });
 createServer(shop).listen(port, '127.0.0.1', () => console.log(`The shop is at ${url.href}`));
 
 await Promise.all([
-  follower.run(),
+  feedReader.run(),
   news.watch(),
   refunds.payDebts(),
   payments.sweep(),

@@ -22,13 +22,16 @@ export type Item =
 /** Money that has not arrived. The mail about it has no tickets. */
 export type MoneyItem = { kind: 'not paid' } | { kind: 'not refunded'; id: string; cents: number };
 
-/** These tell the mails apart if an evening moves back and forth, or is called off anew. */
+/**
+ * These counts give each mail its own key if an evening moves back and forth, or is called off a
+ * second time.
+ */
 interface Counts {
   moves: number;
   reopenings?: number;
 }
 
-/** A pool as its buyers know it. It outlasts the pool's retirement. */
+/** A pool as its buyers know it. The shop keeps this record after the pool is retired. */
 export type Announced = Described & Pick<Pool, 'part_of' | 'called_off'> & Counts;
 
 export function announcement(pool: Pool, { moves, reopenings }: Counts = { moves: 0 }): string {
@@ -38,7 +41,7 @@ export function announcement(pool: Pool, { moves, reopenings }: Counts = { moves
 
 const knownFrom = (record: string | undefined) => JSON.parse(record ?? '{"moves":0}') as Announced;
 
-/** A name can be too long for a file. */
+/** Returns a short hash, for example of a name that may be too long for a file name. */
 export const digest = (text: string) => createHash('sha256').update(text).digest('hex').slice(-24);
 
 /** Mails one news item to the buyer of a basket, once. */
@@ -49,7 +52,10 @@ export async function announce({ news, outbox }: Records, basket: string, item: 
 }
 
 export class News {
-  /** Saves reading the record of each pool in each round. */
+  /**
+   * Each pool as the last round saw it, so that a round need not read the records of unchanged
+   * pools.
+   */
   private readonly seen = new Map<string, string>();
 
   private readonly catalog: Catalog;
@@ -137,7 +143,8 @@ export class News {
       await this.tellPayers(item);
     }
     if (known.called_off && !pool.called_off) known.reopenings = (known.reopenings ?? 0) + 1;
-    // An evening can lose its beginning first, and get the new one weeks later.
+    // The seller can remove an evening's start time, and set the new one weeks later. The shop
+    // keeps the old time until then.
     const now = announcement({ starts_at: known.starts_at, ...pool }, known);
     if (now !== record) await this.records.announced.set(digest(pool.name), now);
   }

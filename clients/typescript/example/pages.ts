@@ -21,7 +21,7 @@ export const addressField = (label: string, address = '') =>
 const CLOSED = 'These tickets are no longer on sale.';
 export const ONE_ADDRESS = 'Give one whole mail address, like ada@example.org.';
 
-/** The form goes where the refused one went. */
+/** Asks for the mail address again. The form posts to the same URL as the refused one. */
 export function askAgain(address: string): Page {
   const content = html`<form class="card" method="post">
       ${addressField('Your mail address', address)}${key()}<button>Continue</button>
@@ -30,7 +30,7 @@ export function askAgain(address: string): Page {
   return { title: 'Check your address', content };
 }
 
-export function termsOfQueue(turnSeconds: number): string {
+export function queueRules(turnSeconds: number): string {
   const time = turnSeconds < 120 ? `${turnSeconds} s` : `${Math.floor(turnSeconds / 60)} min`;
   return (
     "Keep the queue's page open, because only that page shows your turn. We send no mail. " +
@@ -116,12 +116,12 @@ export function basket(
       queue?.state === 'upcoming' &&
       `The sale opens on ${season.time(msOf(queue.opens_at))}. A draw then decides who is first.`;
     const text = opening || (ahead === undefined ? 'You have no number yet.' : rank);
-    // Those far back ask less often.
+    // The page reloads less often for buyers who are far back in the queue.
     const seconds = Math.min(2 + Math.floor((ahead ?? 0) / 50), 30);
     return page(
       'You are in the queue',
       `${text} This page updates itself.`,
-      html`<p>${termsOfQueue(turnSeconds)}</p>${abandon('Leave the queue')}`,
+      html`<p>${queueRules(turnSeconds)}</p>${abandon('Leave the queue')}`,
       seconds,
     );
   }
@@ -145,7 +145,10 @@ export function notice(title: string, text: string): Page {
   return { title, content: html`<p class="card">${text}</p>${home}` };
 }
 
-/** It tries again, so that a buyer in a queue loses no turn. Only the buyer can repeat a form. */
+/**
+ * The page for an outage. It reloads itself, so that a buyer in a queue misses no turn. After a
+ * form it does not, because only the buyer can send the form again.
+ */
 export function outage(why: string, isForm: boolean): Page {
   if (isForm) return notice('Sorry', `${why} Reload this page in a minute; nothing happens twice.`);
   const page = notice('Please wait', `${why} Keep this page open: it tries again.`);

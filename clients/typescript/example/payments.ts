@@ -73,7 +73,8 @@ export class Payments {
     }
     await this.records.unsettled.insert(id, '');
     try {
-      // The turn is shorter than the session. With this key, further clicks gain no more time.
+      // The turn is shorter than Stripe's session, so the shop extends the reservation. The key is
+      // fixed, so further clicks gain no more time.
       await this.store.extend(id, this.holdSeconds, { key: `payment-${this.holdSeconds}` });
     } catch (error) {
       if (error instanceof RefusedError) return undefined;
@@ -86,7 +87,8 @@ export class Payments {
   private createSession(checkout: Checkout, season: Season, returnUrl: string): Promise<Session> {
     return this.stripe.checkout.sessions.create({
       mode: 'payment',
-      // Some accounts have this on by default. They then refuse each line without a tax code.
+      // Some Stripe accounts have this on by default. Stripe then refuses each line without a tax
+      // code.
       managed_payments: { enabled: false },
       client_reference_id: checkout.id,
       line_items: lineItems(checkout, season),
@@ -97,9 +99,9 @@ export class Payments {
   }
 
   /**
-   * Does what the state of a payment asks for. It runs for each callback, and when the buyer
-   * returns. Callbacks come twice, late and out of order, so it asks Stripe for the present state
-   * instead of believing one.
+   * Takes the next step that the state of a payment requires. It runs for each callback, and when
+   * the buyer returns from Stripe. Callbacks come twice, late and out of order, so the shop asks
+   * Stripe for the present state instead of trusting a callback.
    */
   async settle(id: string): Promise<PaymentState> {
     if (await this.records.repairs.get(id)) return 'repairing';
@@ -107,7 +109,8 @@ export class Payments {
     // A restore may bring back the seats of a buyer who has got the money back.
     if (await this.refunds.coversWhole(id)) return hadTickets ? 'lost' : 'refunded';
     const { checkout, unclear } = await this.sales.history(id);
-    // A buyer who has tickets sees them also while Stripe is down. A restore may have lost them.
+    // A buyer who has tickets must see them even while Stripe is down, so the shop asks only the
+    // store. It does ask the store, because a restore may have lost the tickets.
     if (hadTickets || unclear) {
       if ((await this.sales.confirmed(id))?.id === checkout) return 'paid';
       return unclear ? 'unclear' : this.repair(id);
@@ -118,7 +121,7 @@ export class Payments {
     if (session.status === 'expired') return this.release(id).then(() => 'ended');
     const cents = unitsOf(session.currency).fromStripe(session.amount_total ?? 0);
     if (session.payment_status !== 'unpaid') return this.confirm(id, cents);
-    // A bank transfer completes the session days before the money arrives, or fails to.
+    // With a bank transfer, the session is complete days before the transfer succeeds or fails.
     const { status } = await this.stripe.paymentIntents.retrieve(session.payment_intent as string);
     if (status !== 'requires_payment_method' && status !== 'canceled') return 'pending';
     await this.release(id);
@@ -148,7 +151,8 @@ export class Payments {
       // Only a final refusal allows a refund. After any other error the orders may exist, so the
       // callback must fail and come again.
       if (!(error instanceof RefusedError) || error.refusal.reason === 'waiting') throw error;
-      // A restore closes all reservations, though their seats may be free. It gives no cause.
+      // A restore ends all reservations, though their seats may still be free. The refusal of such
+      // a checkout has no `cause`.
       if (error.refusal.reason === 'expired' && !error.refusal.cause) {
         const isRestored = (await this.sales.lastRestore()) !== NO_RESTORE;
         if (isRestored && (await this.sales.copy(id))) return this.repair(id);
@@ -177,7 +181,9 @@ export class Payments {
     }
   }
 
-  /** Gives up a basket. A payment that slips in gets its tickets or its refund from `settle`. */
+  /**
+   * Gives up a basket. If a payment still arrives, `settle` gives the buyer tickets or a refund.
+   */
   async abandon(id: string): Promise<void> {
     await this.release(id);
     const session = await this.sessionOf(id);
@@ -190,7 +196,7 @@ export class Payments {
 
   private async release(id: string): Promise<void> {
     await this.store.release(id).catch((error: unknown) => {
-      // A refusal means that it has ended.
+      // A refusal means that the checkout has already ended.
       if (!(error instanceof RefusedError || isLost(error))) throw error;
     });
   }

@@ -74,7 +74,7 @@ function ignoring(code: string): (error: NodeJS.ErrnoException) => undefined {
   };
 }
 
-/** Stands in `sessions` for a basket that costs nothing. */
+/** The value in the table `sessions` for a basket that costs nothing. */
 export const FREE = 'free';
 
 export function recordsIn(directory: string) {
@@ -119,8 +119,13 @@ export function recordsIn(directory: string) {
     reported: new Table(join(directory, 'reported')),
     /** What a person must look at. Your monitoring would watch this. */
     problems: new Table(join(directory, 'problems')),
-    /** The last event that the shop has handled, under `feed`, and the last `restore`. */
-    places: new Table(join(directory, 'places')),
+    /**
+     * How far the shop has got. `feed` is the id of the last event that it has handled, and
+     * `restore` is the last restore that it has handled. `old-codes` exists while it still has to
+     * look for replacements that a restore has lost. The directory is named `places`, because
+     * existing shops have their data there.
+     */
+    cursors: new Table(join(directory, 'places')),
   };
 }
 
@@ -132,7 +137,10 @@ export async function report(records: Records, key: string, problem: string): Pr
   await records.problems.set(key, problem);
 }
 
-/** For advice that must not be followed twice. It stays away once a person has deleted it. */
+/**
+ * Reports a problem whose advice must not be followed twice. Once a person has deleted the problem,
+ * the shop does not report it again.
+ */
 export async function reportOnce(records: Records, key: string, problem: string): Promise<void> {
   if (await records.reported.get(key)) return;
   await report(records, key, problem);

@@ -48,7 +48,9 @@ export class Refunds {
     this.records = records;
   }
 
-  /** From now on, the basket gets no tickets. */
+  /**
+   * Records that the shop owes the rest of the payment. From now on, the basket gets no tickets.
+   */
   async oweWhole(basket: string, cents: number, before?: number): Promise<void> {
     const debt: Debt = { basket, purpose: WHOLE, cents, before };
     if (cents > 0) await this.owe(debt);
@@ -60,7 +62,7 @@ export class Refunds {
     return Boolean((await this.records.debts.get(key)) ?? (await this.records.refunds.get(key)));
   }
 
-  /** Owes the amount of a cancellation once, whether the buyer or the box office has made it. */
+  /** Records the debt for a cancellation once, whether the buyer or the box office has made it. */
   async oweFor(made: Refund): Promise<void> {
     if (!made.checkout) return this.leaveToPerson(made);
     const { basket, ...branch } = await this.sales.trace(made.checkout);
@@ -72,7 +74,7 @@ export class Refunds {
     if (known && isSame(known, refund) && (!unclear || known.byStaff)) return;
     const [purpose, cents] = [purposeOf(refund, basket, cancellations), owedFor(refund)];
     if (cents > 0 && refund.reason !== BY_HAND) await this.owe({ basket, purpose, cents });
-    if (known) return; // The repair needs the one that the store has lost.
+    if (known) return; // The history keeps the lost cancellation, which the repair needs.
     cancellations.push({ ...refund, purpose, isNews: true });
     await this.sales.amend(basket, { cancellations });
   }
@@ -114,7 +116,10 @@ export class Refunds {
     return purposes;
   }
 
-  /** The cents of all refunds of a paid basket, also of those by hand. */
+  /**
+   * Returns the cents that Stripe has refunded for a basket, including the seller's refunds by
+   * hand.
+   */
   async refundedAtStripe(basket: string): Promise<number> {
     const id = (await this.records.sessions.get(basket)) ?? FREE;
     if (id === FREE) return 0;
@@ -176,8 +181,8 @@ export class Refunds {
     const payment_intent = session.payment_intent as string;
     const { toStripe, fromStripe, step } = unitsOf(session.currency);
 
-    // Stripe's list also has the refunds by hand, and those whose answer the shop never got.
-    // Stripe forgets a key after a day, so each refund carries its purpose.
+    // Stripe's list also has the seller's refunds by hand, and the refunds whose answer the shop
+    // never got. Stripe forgets a key after a day, so the shop recognizes a refund by its purpose.
     const unlisted = await this.attemptsBeside(debt);
     let refunded = 0;
     for await (const earlier of this.stripe.refunds.list({ payment_intent, limit: 100 })) {
@@ -204,7 +209,7 @@ export class Refunds {
     const attempted: Debt = { ...debt, attempt: { amount, time: Date.now() } };
     await this.records.debts.set(key, JSON.stringify(attempted));
     // After status 500, Stripe may still make the refund, so a new key could pay twice. With the
-    // same key it repeats the 500 for a day, and then takes the request as a new one.
+    // same key, Stripe repeats the 500 for a day, and then takes the request as a new one.
     const options = { idempotencyKey: `${id}-${purpose}` };
     const request = { payment_intent, amount: toStripe(amount), metadata: { purpose } };
     await this.check(basket, await this.stripe.refunds.create(request, options));
@@ -214,7 +219,8 @@ export class Refunds {
   private async attemptsBeside({ basket, purpose }: Debt): Promise<Map<string, number>> {
     const { debts, refunds } = this.records;
     const amounts = new Map<string, number>();
-    // A record that a person has moved to `refunds` keeps its attempt, but nobody repeats that.
+    // A debt that a person has moved to `refunds` keeps its attempt. The shop does not repeat that
+    // attempt, so it counts only for a day.
     for (const table of [debts, refunds]) {
       for (const key of (await table.keys()).filter((key) => key.startsWith(`${basket}-`))) {
         const { attempt, ...other } = JSON.parse((await table.get(key)) ?? '{}') as Debt;
@@ -225,7 +231,10 @@ export class Refunds {
     return amounts;
   }
 
-  /** What the basket's cancellations ask for, or 0 if a restore has lost the one of this debt. */
+  /**
+   * Returns the cents that the shop owes for all cancellations of the basket, or 0 if a restore has
+   * lost the cancellation of this debt.
+   */
   private async dueInAll({ basket, purpose }: Debt): Promise<number | 'later'> {
     const { history, stored, differs } = await this.sales.compare(basket);
     if (await this.coversWhole(basket)) return 0;
@@ -234,7 +243,10 @@ export class Refunds {
     return purposes.includes(purpose) ? sum(stored.map(owedFor)) : 0;
   }
 
-  /** Nothing for the payment of another program that shares the Stripe account. */
+  /**
+   * Finds the basket of a refund or a dispute. Returns nothing if the payment belongs to another
+   * program that shares the Stripe account.
+   */
   async saleOf({ payment_intent }: Stripe.Refund | Stripe.Dispute) {
     if (typeof payment_intent !== 'string') return undefined;
     const [session] = (await this.stripe.checkout.sessions.list({ payment_intent })).data;
@@ -245,11 +257,13 @@ export class Refunds {
   }
 
   /**
-   * Whether a refund by hand ends the valid tickets of its basket. It does once the whole payment
-   * was paid back. A part names no ticket, and may be meant as a discount, so a person decides.
+   * Whether a refund that the seller has made by hand ends the valid tickets of its basket. It does
+   * once the whole payment is paid back. A partial refund names no ticket, and may be meant as a
+   * discount, so a person decides.
    */
   async endsTickets(basket: string, paid: number, refund: Stripe.Refund): Promise<boolean> {
-    // Stripe comes first, because each refund of the shop follows its cancellation in the store.
+    // The shop asks Stripe before the store. It refunds only after the store has the cancellation,
+    // so the store then explains each of the shop's refunds that Stripe has listed.
     const refunded = await this.refundedAtStripe(basket);
     const { history, stored } = await this.sales.compare(basket);
     if (refunded <= sum(stored.map(owedFor))) return false;
@@ -272,7 +286,10 @@ export class Refunds {
     return false;
   }
 
-  /** A refund can fail days later, for example at a closed account. Another would fail too. */
+  /**
+   * Reports a refund that has failed. That can happen days later, for example if the buyer's
+   * account is closed. The shop does not try again, because another refund would fail too.
+   */
   async check(basket: string, refund: Stripe.Refund): Promise<void> {
     if (!hasFailed(refund)) return;
     const note = `${describe(refund, basket)} has failed. Pay it in another way.`;
@@ -293,7 +310,9 @@ export class Refunds {
     await announce(this.records, basket, { kind: 'not refunded', id, cents: failure.cents });
   }
 
-  /** The cents of a basket without tickets that have not reached the buyer, or else 0. */
+  /**
+   * Returns the cents of the failed refund of a basket without tickets, or 0 if none has failed.
+   */
   async failedOfWhole(basket: string): Promise<number> {
     const failures = await failuresOf(this.records, basket);
     return failures.find(({ purposes }) => purposes.includes(WHOLE))?.cents ?? 0;
@@ -313,17 +332,26 @@ const centsOf = ({ amount, currency }: Stripe.Refund | Stripe.Dispute) =>
 const describe = (refund: Stripe.Refund, basket: string) =>
   `the refund ${refund.id} of ${decimal(centsOf(refund))} for basket ${basket}`;
 
-/** Never the price: the seller may keep a fee, refund a part of a pass, or settle it in cash. */
+/**
+ * Returns the cents that the shop must pay for a cancellation. It does not use the ticket's price,
+ * because the seller may keep a fee, refund a part of a pass, or pay in cash.
+ */
 export function owedFor({ amount, pay_back, byStaff }: BasketRefund): number {
   return pay_back && !byStaff ? Number(toCents(amount)) : 0;
 }
 
-/** After a restore, a cancellation can have the number of a lost one, and another amount. */
+/**
+ * The name includes the amount, because after a restore a cancellation can have the number of a
+ * lost one, but another amount.
+ */
 function nameOf(refund: Refund): string {
   return `order-${refund.order_number}-refund-${refund.number}-of-${owedFor(refund)}`;
 }
 
-/** In a basket that was bought again, one line can have the old order number of another. */
+/**
+ * Returns the purpose that names a refund at Stripe. If the shop has bought the basket again, one
+ * line can have the old order number of another, so the purpose then also names the checkout.
+ */
 export function purposeOf(refund: BasketRefund, basket: string, known: Cancellation[]): string {
   const suffix = refund.checkout === basket ? '' : `-in-${refund.checkout?.slice(0, 8)}`;
   return known.find((one) => isSame(one, refund))?.purpose ?? nameOf(refund) + suffix;

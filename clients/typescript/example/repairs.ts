@@ -56,7 +56,7 @@ export class Repairs {
     this.tickets = tickets;
   }
 
-  /** @param restore names the last restore. A buyer gets one mail about each */
+  /** @param restore names the last restore. A buyer gets one mail about each restore */
   async tryAll(restore: string): Promise<void> {
     if (restore !== this.restore) this.failures.clear();
     this.restore = restore;
@@ -79,7 +79,10 @@ export class Repairs {
     }
   }
 
-  /** In the sequence of the sales, because a buyer may have got what an earlier one returned. */
+  /**
+   * Returns the baskets to repair now, in the sequence of their sales. A buyer may have got seats
+   * that an earlier buyer had returned.
+   */
   private async due(): Promise<string[]> {
     const due = [];
     for (const basket of await this.records.repairs.keys()) {
@@ -105,9 +108,9 @@ export class Repairs {
       if (stored.some(exchangedFor)) {
         throw new Unclear('the shop has refunded it, and the store now has an exchange of it');
       }
-      const terms = { restock: true, if_unused: true, pay_back: false, reason: 'refunded' };
+      const details = { restock: true, if_unused: true, pay_back: false, reason: 'refunded' };
       for (const { name, quantity } of remainder(kept, stored)) {
-        await this.cancel(kept, name, 'rest', { quantity, ...terms });
+        await this.cancel(kept, name, 'rest', { quantity, ...details });
       }
       return;
     }
@@ -120,7 +123,7 @@ export class Repairs {
     if (lost.some((one) => one.exchanged_for ?? /^exchange(-amount)?:/.test(one.once ?? ''))) {
       throw new Unclear('the store has lost an exchange of its tickets');
     }
-    // A repetition would lose what staff owe.
+    // If the shop repeated such a cancellation, the store would not record what staff owe.
     if (lost.some(({ within }) => checkouts.some((one) => one.id === within && isStaffs(one)))) {
       throw new Unclear('the store has lost a refund of tickets for which staff pay');
     }
@@ -147,8 +150,8 @@ export class Repairs {
   }
 
   /**
-   * The last cancellations of each line for which no money has moved. They stay undone, because the
-   * seller may have restored the store to undo them.
+   * Returns the last lost cancellations of each line for which no money has moved. The shop does
+   * not repeat them, because the seller may have restored the store to undo them.
    */
   private async unpaidAmong(basket: string, lost: Cancellation[]): Promise<Cancellation[]> {
     const paid: Cancellation[] = [];
@@ -158,7 +161,10 @@ export class Repairs {
     );
   }
 
-  /** Returns the cents that the cancellations ask for, and those that Stripe has refunded. */
+  /**
+   * Returns the cents that the cancellations ask for, and those that Stripe has refunded. Throws
+   * `Unclear` if Stripe has refunded more.
+   */
   private async requireExplained(basket: string) {
     const owed = sum((await this.sales.history(basket)).cancellations.map(owedFor));
     const refunded = await this.refunds.refundedAtStripe(basket);
@@ -197,13 +203,15 @@ export class Repairs {
     } catch (error) {
       if (!(error instanceof RefusedError || isLost(error))) throw error;
     }
-    // With `confirm` in the basket, a delayed request could make tickets after the refund.
+    // The shop reserves and confirms in two requests. With `confirm` in the basket, a delayed
+    // request could make tickets after the shop has refunded the buyer.
     const earlier = await this.sales.substitutes(copy);
     const checkout =
       earlier.find(({ state }) => state === 'reserved' || state === 'confirmed') ??
       (await this.reserve(copy, earlier.length));
     if ((await this.sales.lastRestore()) !== this.restore) {
-      // Earlier baskets may need these seats now, or may return the missing ones.
+      // After another restore, earlier baskets must be repaired first. They may need these seats,
+      // or may return the seats that are missing.
       if (checkout) await this.store.release(checkout.id);
       throw new Error('the store was restored again');
     }

@@ -1,4 +1,5 @@
-// The shop's addresses: the shows, the queue, the payment, the tickets, their mail and return.
+// The shop's routes: the shows, the queue, the payment, and the tickets with their mails and
+// returns.
 
 import { randomUUID } from 'node:crypto';
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
@@ -8,7 +9,7 @@ import type { Checkout, ToyStore } from 'toystore-client';
 import { fits, tooMany, unpaidUpTo } from './baskets.ts';
 import { erase, isAddress, replacedIn, withAsciiDomain } from './buyers.ts';
 import type { Codes } from './codes.ts';
-import type { Follower } from './follower.ts';
+import type { FeedReader } from './feed-reader.ts';
 import type { Mailer } from './mail.ts';
 import { digest } from './news.ts';
 import * as pages from './pages.ts';
@@ -28,7 +29,7 @@ export interface Shop {
   store: ToyStore;
   records: Records;
   sales: Sales;
-  follower: Follower;
+  feedReader: FeedReader;
   payments: Payments;
   refunds: Refunds;
   tickets: Tickets;
@@ -42,7 +43,7 @@ export interface Shop {
   /** How long a buyer has, from the turn, to begin the payment. */
   turnSeconds: number;
   /** How many seats of a pool a visitor can have in unpaid baskets. */
-  mostPlaces: number;
+  mostSeats: number;
 }
 
 const OTHER_BROWSER = 'Use the browser in which you chose these tickets, or ask the seller.';
@@ -50,8 +51,8 @@ const REPLACED = 'A code has been replaced, so we have sent nothing. Enter your 
 const RECOVERING = 'The shop is recovering from a fault.';
 
 export function routes(shop: Shop): RequestListener {
-  const { store, records, sales, follower, payments, refunds, tickets, mailer } = shop;
-  const { codes, catalog, programme, mostPlaces, turnSeconds } = shop;
+  const { store, records, sales, feedReader, payments, refunds, tickets, mailer } = shop;
+  const { codes, catalog, programme, mostSeats, turnSeconds } = shop;
   const base = shop.url.pathname;
   const send = (response: ServerResponse, page: Page, status?: number) =>
     sendPage(response, { ...page, site: programme.venue }, base, status);
@@ -146,19 +147,23 @@ export function routes(shop: Shop): RequestListener {
     if (!lines.every(({ name }) => season.offer(name))) {
       throw new HttpError(404, 'These tickets are not on sale here.');
     }
-    if (!fits(lines, season, mostPlaces)) throw tooMany(mostPlaces);
+    if (!fits(lines, season, mostSeats)) throw tooMany(mostSeats);
     const basket = { customer, lines, wait: season.hasQueue(lines), expires_in: turnSeconds };
     const checkout = await store.createCheckout(basket, { key: `${customer}:${keyOf(form)}` });
     await requirePayable(checkout, season);
-    // Before the basket exists, a count would miss simultaneous forms, and count a repeated one twice.
-    if (!fits(unpaidUpTo(checkout.id, await store.checkouts({ customer })), season, mostPlaces)) {
+    // The shop counts after it has made the basket. An earlier count would miss forms that arrive
+    // at the same time, and would count a repeated form twice.
+    if (!fits(unpaidUpTo(checkout.id, await store.checkouts({ customer })), season, mostSeats)) {
       await payments.abandon(checkout.id);
-      throw tooMany(mostPlaces);
+      throw tooMany(mostSeats);
     }
     return checkout.id;
   }
 
-  /** Only a refusal gets a new form. After a fault the basket may exist, so the key must stay. */
+  /**
+   * Shows the form again, with a new key, but only after a refusal. After a fault the basket may
+   * exist, so the buyer must repeat the request with the old key.
+   */
   function chooseAgain(error: unknown, form: URLSearchParams): never {
     const season = catalog.last;
     const { status, message } = forVisitor(error, season);
@@ -169,9 +174,13 @@ export function routes(shop: Shop): RequestListener {
     throw new HttpError(status, message, status === 400 || status === 409 ? page : undefined);
   }
 
-  /** After a restore, those who have paid come first, and lost returns come before new ones. */
+  /**
+   * Refuses a request while the shop repairs the effects of a restore. Buyers who have paid must
+   * get their seats before new buyers, and the shop must repeat lost returns before it takes new
+   * ones.
+   */
   async function requireInStep(id?: string): Promise<void> {
-    if ((await follower.isInStep()) && !(id && (await records.repairs.get(id)))) return;
+    if ((await feedReader.isInStep()) && !(id && (await records.repairs.get(id)))) return;
     throw new HttpError(503, RECOVERING);
   }
 
@@ -292,7 +301,8 @@ export function routes(shop: Shop): RequestListener {
   }
 
   async function validTickets(basket: string) {
-    // The callback of the payment may come later, and would then make valid tickets.
+    // The shop settles the payment first. Its callback may come later, and would otherwise make
+    // valid tickets after the money has gone back.
     await payments.settle(basket);
     await requireInStep(basket);
     const checkout = await sales.confirmed(basket);
@@ -330,7 +340,10 @@ function isBuyer(checkout: Checkout, customer: string | undefined): boolean {
   return customer !== undefined && customer === checkout.customer;
 }
 
-/** After Back, a browser can send the old key with other input. That is a new request. */
+/**
+ * Derives the key from the whole form. After the button Back, a browser can send the form's old key
+ * with other input, and that is a new request.
+ */
 function keyOf(form: URLSearchParams): string {
   const key = form.get('key') ?? '';
   if (!UUID.test(key)) throw new HttpError(400, 'This form is incomplete.');

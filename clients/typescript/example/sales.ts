@@ -11,16 +11,20 @@ import type { Records } from './records.ts';
 export const NO_RESTORE = '0';
 export const UUID = /^[0-9a-f-]{36}$/;
 
-/** A basket as the buyer has agreed to it. The time orders the baskets when seats are short. */
+/**
+ * A basket as the buyer has agreed to it. If seats are short after a restore, the basket with the
+ * earlier time gets them.
+ */
 export type Copy = Checkout & { time: number };
 
-/** Where in its basket a checkout stands. The first one has neither field. */
+/** How a checkout belongs to its basket. The basket's first checkout has neither field. */
 interface Branch {
-  /** The checkout, if an exchange has made it. */
+  /** The id of the checkout, if an exchange has made it. */
   within?: string;
   /**
-   * Whether the shop pays none of its refunds. The store does not link an exchange of release 1.2.0
-   * to its payment. In the records of 1.3.0, this also marks each exchange with a difference.
+   * Whether the shop leaves all refunds of this checkout to staff, because the store does not link
+   * an exchange of release 1.2.0 to its payment. In records that release 1.3.0 has written, this
+   * field also marks each exchange with a difference in price.
    */
   byStaff?: boolean;
 }
@@ -30,7 +34,10 @@ export type BasketRefund = Refund & Branch;
 /** The purpose names its refund at Stripe, and stays when the shop repeats the cancellation. */
 export type Cancellation = BasketRefund & {
   purpose: string;
-  /** The records of 1.3.0 lack it, so a second reading of the feed mails no old cancellations. */
+  /**
+   * Whether the buyer gets a mail about it. The records of release 1.3.0 lack this field, so the
+   * shop mails no old cancellations when it reads the feed again.
+   */
   isNews?: boolean;
 };
 
@@ -87,7 +94,10 @@ export class Sales {
     await this.records.confirmations.insert(basket, text);
   }
 
-  /** Names the last restore. An older backup undoes earlier ones, so their count says nothing. */
+  /**
+   * Names the last restore by its time. Counting restores would not work, because restoring an
+   * older backup removes the later restores from the list.
+   */
   async lastRestore(): Promise<string> {
     return String((await this.store.get('/restores')).body.data.at(-1)?.time_ms ?? NO_RESTORE);
   }
@@ -146,7 +156,10 @@ export class Sales {
     return [...baskets.values()];
   }
 
-  /** Also those that the store has lost. In your shop, this is a query with an index. */
+  /**
+   * Returns the ids of a customer's baskets, including those that the store has lost. In your shop,
+   * this is a query with an index.
+   */
   async basketsOf(customer: string): Promise<Set<string>> {
     const baskets = new Set((await this.store.checkouts({ customer })).map(({ id }) => id));
     for (const id of await this.records.baskets.keys()) {
@@ -180,7 +193,10 @@ export class Sales {
     return copy && (await this.substitutes(copy)).find(({ state }) => state === 'confirmed');
   }
 
-  /** Fails if the order numbers of a checkout no longer hold. */
+  /**
+   * Throws if a restore has undone the checkout, because its order numbers may then name other
+   * orders.
+   */
   async requireKept({ id }: Checkout): Promise<void> {
     const { state } = await this.store.checkout(id);
     if (state !== 'confirmed') throw new Error('the store was restored meanwhile');
@@ -207,12 +223,15 @@ export function isSubstitute({ reference = '' }: Checkout): boolean {
   return reference.startsWith(referenceOf(''));
 }
 
-/** The box office of release 1.2.0 named the new checkout in the label. */
+/**
+ * Returns the checkout for which the tickets were exchanged. The box office of release 1.2.0 named
+ * it in the label `once`.
+ */
 export function exchangedFor({ exchanged_for, once = '' }: Refund): string | undefined {
   return exchanged_for ?? /^exchange:([\da-f]{8}(-[\da-f]{4}){4}[\da-f]{8})$/.exec(once)?.[1];
 }
 
-/** Release 1.2.0 made an exchange in two steps. */
+/** Whether a cancellation is a part of an exchange. Release 1.2.0 made an exchange in two steps. */
 export function isOfExchange(refund: Refund): boolean {
   return Boolean(exchangedFor(refund) ?? refund.once?.startsWith('exchange-amount:'));
 }
@@ -234,7 +253,7 @@ function unlessLost(error: unknown): undefined {
   if (!isLost(error)) throw error;
 }
 
-/** Archived orders have no tickets. */
+/** Ignores the error for an archived order, which has no tickets, and throws any other. */
 export function unlessArchived(error: unknown): undefined {
   if (!(error instanceof StoreError && error.details?.code === 410)) throw error;
 }
@@ -249,9 +268,9 @@ export function hasSameNumber(one: BasketRefund, other: BasketRefund): boolean {
 }
 
 export function isSame(one: BasketRefund, other: BasketRefund): boolean {
-  const terms = ({ quantity, units = [], amount, pay_back, exchanged_for }: Refund) =>
+  const details = ({ quantity, units = [], amount, pay_back, exchanged_for }: Refund) =>
     JSON.stringify([quantity, units, amount, pay_back, exchanged_for]);
-  return hasSameNumber(one, other) && terms(one) === terms(other);
+  return hasSameNumber(one, other) && details(one) === details(other);
 }
 
 export const sum = (numbers: number[]) => numbers.reduce((a, b) => a + b, 0);

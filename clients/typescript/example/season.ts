@@ -15,7 +15,7 @@ export interface SeasonSettings {
 export type Described = Pick<Pool, 'name' | 'title' | 'group' | 'starts_at'>;
 
 export interface Evening {
-  /** The pool at which its doors admit. */
+  /** The pool that is this evening's door. */
   pool: string;
   /** In ms since 1970. */
   starts: number;
@@ -25,7 +25,7 @@ export interface Evening {
   title: string;
 }
 
-/** What buyers read in place of a product's name. The kind is empty if it would repeat the show. */
+/** What buyers read instead of a product's name. The kind is empty if it would repeat the show. */
 export interface Words {
   show: string;
   kind: string;
@@ -34,8 +34,8 @@ export interface Words {
 
 export interface Offer extends Words {
   product: Product;
-  /** The number of people. */
-  places: number;
+  /** How many people one ticket admits. */
+  seats: number;
   queue: Pool | undefined;
   /** When the product and all its pools have opened, in ms since 1970. */
   opens: number;
@@ -57,15 +57,17 @@ export class Catalog {
     const products = await this.store.products();
     const began = performance.now();
     const [pools, seller] = await Promise.all([this.store.pools(), this.store.seller()]);
-    // A slow answer must not bring back a beginning that has moved since.
+    // A slow answer must not replace a newer one, or it could bring back an evening's old start
+    // time.
     if (this.last && this.lastBegan > began) return this.last;
     this.lastBegan = began;
     return (this.last = new Season(products, pools, seller, this.settings));
   }
 
   /**
-   * The last read, unless it lacks one of these products. So the buyers in a queue cause no reads,
-   * and tickets show while the catalog is down. `News` reads every few seconds.
+   * Returns the season as it was last read, unless it lacks one of these products. So the buyers in
+   * a queue cause no reads, and the shop can show tickets while the store's catalog is down. `News`
+   * reads the season again every few seconds.
    */
   async recent(lines: { name: string }[] = []): Promise<Season> {
     const { last } = this;
@@ -115,7 +117,10 @@ export class Season {
     );
   }
 
-  /** Pools without a beginning carry a queue or a share. Buyers never see those. */
+  /**
+   * Describes a product for buyers. It leaves out the pools without a start time, which only stand
+   * for a queue or a share.
+   */
   words(product: Described, pools: Described[]): Words {
     const dated = pools.filter(({ starts_at }) => starts_at);
     const groups = new Set(dated.map(({ group }) => group));
@@ -142,11 +147,15 @@ export class Season {
     return labelOf(this.wordsOf(name));
   }
 
-  /** Nothing if the shop does not sell this product. It stops when the first evening begins. */
+  /**
+   * Returns nothing if the shop does not sell this product. The shop stops selling a product when
+   * its first evening begins.
+   */
   offer(name: string): Offer | undefined {
     const [product, pools] = [this.products.get(name), this.poolsOf(name)];
     if (!product || product.listed === false) return undefined;
-    // The guest tickets of release 1.2.0 are free and listed until somebody describes them.
+    // The guest tickets of release 1.2.0 are free, and they are listed until somebody describes
+    // them. So the shop does not offer a free product without a title just because it has a date.
     const mayBeForGuests = Number(product.price) === 0 && !product.title;
     const isDated = pools.some((pool) => this.dated.has(pool.name));
     const isDescribed = product.group ?? (isDated && !mayBeForGuests);
@@ -158,9 +167,9 @@ export class Season {
     const queue = pools.find((pool) => pool.queue);
     // The queue's pool may count a family ticket as one, so an evening tells the number of people.
     const hall = words.evenings[0]?.pool ?? queue?.name;
-    const places = product.uses?.find((use) => use.name === hall)?.quantity ?? 1;
+    const seats = product.uses?.find((use) => use.name === hall)?.quantity ?? 1;
     const opens = Math.max(...[product, ...pools].map(({ opens_at }) => msOf(opens_at)));
-    return { ...words, product, places, queue, opens };
+    return { ...words, product, seats, queue, opens };
   }
 
   /** The offers of each show. The earliest come first, and those without an evening last. */
@@ -181,7 +190,7 @@ export class Season {
     return `We are sorry: ${what}.`;
   }
 
-  /** Nothing if no call-off touches these products. */
+  /** Returns the text about a call-off that affects these products, or nothing if there is none. */
   callOffIn(lines: { name: string }[]): string | undefined {
     for (const { name } of lines) {
       const pools = this.poolsOf(name).filter((pool) => pool.called_off);

@@ -1,7 +1,7 @@
 // The list of shows, and the page on which a buyer chooses the tickets of one.
 
 import { toCents, type Availability, type Checkout, type Pool } from 'toystore-client';
-import { addressField, home, key, termsOfQueue } from './pages.ts';
+import { addressField, home, key, queueRules } from './pages.ts';
 import type { Programme } from './programme.ts';
 import { msOf, whenOf, type Offer, type Season } from './season.ts';
 import { html, type Html, type Page } from './web.ts';
@@ -81,10 +81,13 @@ function sectionOf({ product: { availability }, queue, opens }: Offer) {
   return isGone && queue ? 'waiting list' : 'none';
 }
 
-/** A basket gets all its tickets or none, and stands in one queue. So a show has several forms. */
+/**
+ * A show has several forms, because a basket gets all its tickets or none, and can wait in only one
+ * queue.
+ */
 function choices(offers: Offer[], season: Season, turnSeconds: number, typed?: URLSearchParams) {
   const row = (offer: Offer) => {
-    const { product, kind, places } = offer;
+    const { product, kind, seats } = offer;
     const [id, section] = [`line-${offers.indexOf(offer)}`, sectionOf(offer)];
     const few = product.quantity <= FEW && `Only ${product.quantity} left`;
     const note = section === 'sale' ? few : stateOf([offer], season);
@@ -94,7 +97,7 @@ function choices(offers: Offer[], season: Season, turnSeconds: number, typed?: U
       inputmode="numeric" pattern="[0-9]*" title="A whole number" />`;
     return html`<tr>
       <td>
-        <label for="${id}">${kind || 'Ticket'}${places > 1 && ` (${places} seats)`}</label>
+        <label for="${id}">${kind || 'Ticket'}${seats > 1 && ` (${seats} seats)`}</label>
         ${note && html`<br /><small>${note}</small>`}
       </td>
       <td>${season.price(product.price)}</td>
@@ -112,7 +115,7 @@ function choices(offers: Offer[], season: Season, turnSeconds: number, typed?: U
     [...Map.groupBy(some, ({ queue }) => queue)].map(
       ([queue, same]) => html`<form method="post" action="baskets">
         ${queue && aboutQueue(queue, season)}${cards(same)}${key()}
-        ${queue && html`<p>${termsOfQueue(turnSeconds)}</p>`}
+        ${queue && html`<p>${queueRules(turnSeconds)}</p>`}
         <button>${queue ? action : 'Reserve'}</button>
       </form>`,
     );

@@ -24,7 +24,7 @@ export class ApiError extends Error implements Answer {
   }
 }
 
-/** The endpoint has not begun, so Stripe stores no answer for the key. */
+/** Stripe refuses these before the endpoint runs, so it stores no answer for the key. */
 class InvalidParameters extends ApiError {}
 
 export class Gate {

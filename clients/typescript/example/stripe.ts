@@ -16,7 +16,8 @@ export function connectToStripe(key: string, standInPort?: string): Stripe {
     timeout: 20_000,
     httpClient: {
       getClientName: () => http.getClientName(),
-      // Stripe allows 25 requests a second for each endpoint, and its package repeats no 429.
+      // Stripe allows 25 requests a second for each endpoint. Its package does not retry after
+      // status 429, so the shop does.
       async makeRequest(...request) {
         for (let pauseMs = 250; ; pauseMs *= 2) {
           const response = await http.makeRequest(...request);

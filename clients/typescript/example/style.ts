@@ -1,6 +1,8 @@
 // The look of the shop. A ticket is black on white everywhere, so that cameras read its code.
 
-/** A pass with more evenings also says how many it has, and names the last. */
+/**
+ * Small paper lists this many evenings. A pass with more also shows their number and the last one.
+ */
 export const EVENINGS_ON_SMALL_PAPER = 4;
 
 export const STYLE = `

@@ -14,23 +14,24 @@ import { Html, html, type Page } from './web.ts';
 /** Mail servers refuse large mails. The link leads to all tickets. */
 const MOST_IN_A_MAIL = 10;
 
-/** Stands for a code that the reader must not get. */
+/** The text that is shown instead of a code which this person must not get. */
 const withheld = (ticket: SoldTicket) =>
   `${label(ticket)} (${labelOf(ticket)}) has a new code, which only its buyer gets. ` +
   'Open your tickets in the browser in which you bought them, or ask the seller.';
 
-/** The QR code holds the bare code, which is short enough for large modules. */
+/** The QR code holds only the ticket's code, which is short enough for large, readable squares. */
 function qrOf({ code }: SoldTicket) {
-  // Version 2 holds every code. Version 1 has no alignment pattern, so the door misses it if tilted.
+  // Version 2 holds every code. Version 1 has no alignment pattern, so the scanner at the door
+  // misses it if it is tilted.
   const qr = qrcode(2, 'Q');
   qr.addData(code, 'Alphanumeric');
   qr.make();
   return qr;
 }
 
-/** For the staff to type, if the camera fails. */
+/** The code in groups of four, which staff type if the camera fails. */
 const grouped = ({ code }: SoldTicket) => code.replace(/.{4}(?!$)/g, '$&-');
-/** For the door list, if the network fails. */
+/** The order and the unit, by which staff find a ticket in the door list if the network fails. */
 const label = ({ order_number, unit }: SoldTicket) => `Order ${order_number}, ticket ${unit}`;
 
 const kindAndPrice = ({ kind, price }: SoldTicket, season: Season) =>
@@ -51,7 +52,9 @@ function fate({ exchangedFor, cancellation, evenings }: SoldTicket, all: SoldTic
     : 'is cancelled: the evening is called off.';
 }
 
-/** An exchange keeps the money, and nobody gets back what was free. */
+/**
+ * Whether the buyer gets money back. An exchange keeps the money, and a free ticket has cost none.
+ */
 const movesMoney = (one: BasketRefund) =>
   Number(one.amount) > 0 && !isOfExchange(one) && one.counts_under !== 'free';
 
@@ -161,7 +164,7 @@ function moneyOf(refunds: BasketRefund[], all: SoldTicket[], season: Season): st
   return [...(cents > 0 ? [own] : []), ...(mayHaveRest ? [rest] : [])];
 }
 
-/** @param parts those of one refund. It has none if a restore has undone it */
+/** @param parts the cancellations of one refund; empty if a restore has undone the refund */
 function refundHeadline(parts: BasketRefund[], all: SoldTicket[], season: Season) {
   // An exchange and a call-off have mails of their own.
   if (!parts[0] || parts.some((one) => one.exchanged_for ?? one.called_off)) return undefined;
@@ -179,10 +182,11 @@ function refundHeadline(parts: BasketRefund[], all: SoldTicket[], season: Season
 }
 
 /**
- * Nothing if the news does not touch these tickets, for example because they were returned.
+ * Returns the subject and the first paragraphs of a mail about news. Returns nothing if the news
+ * does not affect these tickets, for example because they were returned.
  *
- * @param refunds those in the store
- * @param noted those in the basket's history
+ * @param refunds the cancellations in the store
+ * @param noted the cancellations in the basket's history
  */
 export function headlineOf(
   item: Item,
@@ -192,7 +196,8 @@ export function headlineOf(
   season: Season,
 ): Headline | undefined {
   if (item.kind === 'refunded') {
-    // The feed's reader may not have noted the second part yet, so the store also gives the time.
+    // The feed reader may not have noted the second part of a refund yet. The shop then takes that
+    // part's time from the store.
     const timeOf = (one: BasketRefund) => (noted.find((its) => isSame(its, one)) ?? one).time;
     const own = refunds.filter(({ within, name }) => within === item.within && name === item.name);
     const parts = own.filter((one) => timeOf(one) === item.time);

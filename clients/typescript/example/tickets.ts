@@ -15,11 +15,16 @@ export interface SoldTicket extends Ticket, Words {
   checkout: Checkout;
   price: Money;
   pools: string[];
-  /** Its pools that are called off. An evening still takes place without one of its shares. */
+  /**
+   * The ticket's pools that are called off. If only a share is called off, its evening goes ahead.
+   */
   calledOff: string[];
-  /** Also if the admission was undone, because the store then still refuses its return. */
+  /**
+   * Whether the ticket was ever admitted. An undone admission counts too, because the store then
+   * still refuses the return.
+   */
   isUsed: boolean;
-  /** Those of its whole order. */
+  /** The refunds of the ticket's whole order. */
   refunds: (BasketRefund & { hasFailed: boolean })[];
   cancellation: Refund | undefined;
   /** The checkout with the tickets that the buyer has got for this one. */
@@ -75,7 +80,10 @@ export class Tickets {
     return (await this.linesOf(checkout)).some(hasBegun);
   }
 
-  /** Describes each line as the store does now. What is retired keeps its noted description. */
+  /**
+   * Describes each line as the store does now. For a retired product or pool, it uses the
+   * description that the shop has noted.
+   */
   private async linesOf(checkout: Checkout) {
     const noted = await this.note(checkout);
     const season = await this.catalog.recent();
@@ -126,14 +134,18 @@ export class Tickets {
     return ticket;
   }
 
-  /** The money follows from the feed, so a crash after the cancellation loses no refund. */
+  /**
+   * Cancels a ticket that the buyer returns. The feed reader then records the debt, so a crash
+   * after the cancellation loses no refund.
+   */
   async takeBack(checkout: Checkout, number: string): Promise<void> {
     const ticket = await this.toReturn(checkout, number);
     if (!ticket) return;
     await this.cancel(ticket, {
       quantity: 1,
       units: [ticket.unit],
-      // With these two defaults spelled out, a store takes the return also during its upgrade.
+      // The next two fields have their default values. The shop sends them so that a store also
+      // accepts the return during its upgrade.
       if_unused: true,
       amount: ticket.value,
       restock: true,
@@ -143,12 +155,13 @@ export class Tickets {
 
   /** Cancels tickets whose money was paid back. The seat of a used one is not sold again. */
   async cancelRepaid(tickets: SoldTicket[], why: { reason: string; amount?: Money }) {
-    // The free ones come first. After a crash, only money that is left over brings the shop here.
+    // The shop cancels the free tickets first. After a crash, it comes back here only if some
+    // refunded money still lacks its cancellation, so it would miss a free ticket that was left.
     const sorted = tickets.toSorted((a, b) => Number(a.value) - Number(b.value));
     for (const same of Map.groupBy(sorted, (one) => `${one.order_number} ${one.isUsed}`).values()) {
       const [first, units] = [same[0] as SoldTicket, same.map(({ unit }) => unit)];
-      const terms = { restock: !first.isUsed, if_unused: !first.isUsed, ...why };
-      await this.cancel(first, { quantity: units.length, units, ...terms });
+      const details = { restock: !first.isUsed, if_unused: !first.isUsed, ...why };
+      await this.cancel(first, { quantity: units.length, units, ...details });
     }
   }
 

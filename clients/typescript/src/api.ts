@@ -89,9 +89,9 @@ export class Api {
   }
 
   /**
-   * The events of one connection to a stream, up to the event `end`. If the connection breaks, it
-   * throws an `UnavailableError` and does not resume. The time limit applies to the opening.
-   * In the feed, it skips the kinds of event that this client does not know.
+   * Yields the events of one connection to a stream, up to the event `end`. If the connection
+   * breaks, it throws an `UnavailableError` and does not resume. The time limit applies only to
+   * opening the stream. In the feed, it skips the kinds of event that this client does not know.
    */
   async *stream<P extends T.StreamPath>(
     route: P,
@@ -107,7 +107,10 @@ export class Api {
     }
   }
 
-  /** Ends all calls, and closes the connections. Idle connections keep no program alive. */
+  /**
+   * Ends all calls, and closes the connections. Idle connections do not keep a program from
+   * exiting.
+   */
   close(): void {
     this.#retries.close();
   }

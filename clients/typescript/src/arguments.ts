@@ -1,15 +1,22 @@
-// Refuses what the types forbid and the store would never see, such as a text in place of options.
-// Plain JavaScript can pass it. The types allow further fields in an object, so those are ignored.
-// No message contains a value, because it may be a secret.
+// Checks the arguments that the store never sees and so cannot refuse, such as a text instead of
+// options. The types forbid such arguments, but plain JavaScript can pass them. The types allow
+// further fields in an object, so the checks ignore those. No error message contains a value,
+// because the value may be a secret.
 
 import type { CallOptions, OrderWriteOptions } from './types.ts';
 
-/** Such as `Object`, `Map` or `Null`. Unlike `instanceof`, this also works in Jest's sandbox. */
+/**
+ * Returns the kind of a value, such as `Object`, `Map` or `Null`. Unlike `instanceof`, this also
+ * works in Jest's sandbox.
+ */
 export function kindOf(value: unknown): string {
   return Object.prototype.toString.call(value).slice('[object '.length, -1);
 }
 
-/** Returns an object whose content is in its fields, which that of a text or a `Map` is not. */
+/**
+ * Returns the value, or an empty object if it is missing. Refuses a value that does not keep its
+ * content in fields, such as a text or a `Map`.
+ */
 export function fields<T extends object>(what: string, value: T | undefined): T {
   const given = value ?? ({} as T);
   const isOpaque = ['AbortSignal', 'Date', 'Promise'].includes(kindOf(given));
@@ -28,7 +35,10 @@ export function checkedOptions<T extends CallOptions>(given: T | undefined): T {
   return options;
 }
 
-/** The options of a method, which sets the path itself. A getter gives its value too. */
+/**
+ * Copies a caller's options without `path`, which each method sets itself. The known options are
+ * read by name, because spreading would miss a getter of a class.
+ */
 export function callOptions(given: OrderWriteOptions | undefined): OrderWriteOptions {
   const { key, proof, signal, timeoutMs, ...others } = checkedOptions(given);
   return { ...others, path: undefined, key, proof, signal, timeoutMs } as OrderWriteOptions;

@@ -8,14 +8,17 @@ import type { Socket } from 'node:net';
 import type { TLSSocket } from 'node:tls';
 import { headerText, type Request } from './request.ts';
 
-/** How long a request waits before its host is checked. */
+/** How long a request waits for its answer before the client checks that the host is alive. */
 const PATIENCE_MS = 300;
-/** How long the host may take for its page. */
+/** How long the host may take to answer that check, which is a request for its start page. */
 const PROBE_MS = 500;
-/** After a host was silent, no other one is given up for this time: all may be just slow. */
+/**
+ * After one host was silent, the client gives up no other host for this long, because all of them
+ * may just be slow.
+ */
 const TRUCE_MS = 10_000;
 
-/** A request got no answer. Only after `lost` can the front end have received it. */
+/** A request got no answer. The front end can have received it only if `kind` is `lost`. */
 export class NoAnswer extends Error {
   readonly kind: 'unreachable' | 'untrusted' | 'lost';
 
@@ -32,7 +35,7 @@ export class NoAnswer extends Error {
   }
 }
 
-/** What to do if a kept connection stays silent. Its request goes on. */
+/** Says what to do if a reused connection stays silent. The request on it stays open. */
 export interface Stall {
   afterMs: number;
   react: () => unknown;
@@ -64,7 +67,8 @@ export class Connections {
   }
 
   /**
-   * Sends a request, and passes the response to `receive`. The limit lasts until that has returned.
+   * Sends a request, and passes the response to `receive`. The time limit applies until `receive`
+   * has finished.
    *
    * @throws NoAnswer also if the signal ends the request
    */
@@ -146,8 +150,9 @@ export class Connections {
   }
 
   /**
-   * Tells a lost host from a front end that waits for an election. Both leave a request unanswered,
-   * but only the second answers a request for its page. Requests that wait together share a probe.
+   * Distinguishes a host that is down from a front end that waits for an election. Both leave a
+   * request unanswered, but only the front end answers a request for its start page. Requests that
+   * wait at the same time share one such probe.
    */
   #isSilent(frontEnd: URL): Promise<boolean> {
     const now = performance.now();
@@ -191,7 +196,10 @@ function frontEndAt(address: string): URL {
   return new URL(url.origin + url.pathname);
 }
 
-/** Node.js would take any text, such as the name of the file, and then trust nobody. */
+/**
+ * Checks that `ca` is a certificate. Node.js would accept any text, such as the name of the file,
+ * and would then trust no server.
+ */
 function pem(ca: string | Uint8Array): Buffer {
   try {
     new X509Certificate(ca);

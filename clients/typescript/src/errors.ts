@@ -65,8 +65,8 @@ export class PlaceLostError extends StoreError {
 
 /**
  * A server can have a copy of this package in each of its bundles, and share one client among them.
- * So `instanceof` looks for a mark that all copies have in common. The name is a text, because a
- * minifier renames classes.
+ * So `instanceof` looks for a mark that all copies have in common. The caller passes the class's
+ * name as a text, because a minifier renames classes.
  */
 function recognizeInEveryCopy(name: string, type: { prototype: StoreError }): void {
   const mark = Symbol.for(`toystore-client.${name}`);

@@ -7,8 +7,8 @@ import { fromCents, toCents, type Money } from './money.ts';
 const JSON_KINDS = ['Object', 'Array', 'String', 'Number', 'Boolean', 'Null', 'Undefined'];
 
 /**
- * A field of money with its number. It cannot match within a text, because each quotation mark in
- * there follows a backslash.
+ * Matches a money field with its number. It cannot match inside a JSON string, because each
+ * quotation mark in a string follows a backslash.
  */
 const MONEY_FIELD = new RegExp(
   `([{,]\\s*"(?:${[...moneyFields].join('|')})"\\s*:\\s*)(-?\\d[\\d.eE+-]*)`,
@@ -28,7 +28,7 @@ export function parse(json: string): unknown {
 /** Throws a `TypeError` for a value that would arrive changed. */
 export function stringify(body: unknown): string {
   return JSON.stringify(body, function (this: Record<string, unknown>, name, value: unknown) {
-    // The caller's own fields, such as methods, may be left out.
+    // Only the API's fields are checked. JSON may drop the caller's own fields, such as methods.
     if (fieldNames.has(name) || Array.isArray(this)) {
       checkExact(name, this[name], value);
     }
@@ -40,7 +40,8 @@ export function stringify(body: unknown): string {
 }
 
 /**
- * JSON.stringify would leave out a function, write a `Set` as {}, and make up a null.
+ * Refuses a value that JSON.stringify would change silently. It would leave out a function, write a
+ * `Set` as {}, and write null for NaN, an invalid date, or `undefined` in a list.
  *
  * @param value what the method `toJSON` of the given value has returned, if it has one
  */

@@ -1,5 +1,5 @@
 /**
- * An amount as a decimal text, such as `'15.99'`. Answers always have two decimal places. A total
+ * An amount as a decimal text, such as `'15.99'`. Answers always have two decimals. A total
  * can have 19 digits, and a `number` keeps only 15. Calculate with {@link toCents}.
  */
 export type Money = string;

@@ -1,5 +1,5 @@
-// Turns the arguments of a call into a request. Each text arrives exactly, or is refused with a
-// TypeError before anything is sent.
+// Turns the arguments of a call into a request. Each text either reaches the store unchanged, or is
+// refused with a TypeError before anything is sent.
 
 import { randomUUID } from 'node:crypto';
 import { fields, kindOf } from './arguments.ts';
@@ -10,17 +10,24 @@ export interface Request {
   method: 'GET' | 'POST' | 'HEAD';
   /** The path with its query. */
   target: string;
-  /** For messages. It has no values, because the id of a checkout is a secret. */
+  /**
+   * Names the request in error messages. It has no values, because the id of a checkout is a
+   * secret.
+   */
   name: string;
   headers: Record<string, string>;
   body?: string;
   /** Present for a write. */
   key?: string;
-  /** Whether it can succeed after another front end has refused it: after a restock or an undo. */
+  /**
+   * Whether a delayed attempt can still succeed after the store has refused another attempt. A
+   * restock or an undone admission in between makes that possible.
+   */
   canOutliveRefusal?: boolean;
   /**
-   * Whether an attempt gets all the time of the call, because the next would begin again. So it
-   * gets a new connection, which no firewall has dropped.
+   * Whether one attempt gets all the time of the call, because another attempt would have to begin
+   * the work again. Such a request uses a new connection, because a firewall may have dropped an
+   * idle one.
    */
   isSlow?: boolean;
 }
@@ -67,7 +74,8 @@ export function write(route: string, parts: Parts): Request & { key: string } {
     },
     body: stringify(fields('body', parts.body as object | undefined)),
     key,
-    // A reservation that nobody knows of expires, and the other refusals are final.
+    // A delayed attempt can also make a reservation, but that expires by itself. The refusals of
+    // the other routes are final.
     canOutliveRefusal:
       ['/orders', '/product-changes', '/admissions'].includes(route) ||
       route.endsWith('/exchanges') ||
@@ -114,7 +122,10 @@ function target(route: string, parts: Parts): string {
   return parameters.length === 0 ? filled : `${filled}?${parameters.join('&')}`;
 }
 
-/** Numbers share one parameter. A name can contain a comma, so each one has its own. */
+/**
+ * Encodes a list of numbers as one parameter with commas. A name can contain a comma, so each name
+ * gets its own parameter.
+ */
 function valuesOf(name: string, value: Value): string[] {
   if (!Array.isArray(value)) {
     return value === undefined ? [] : [encode(name, value)];

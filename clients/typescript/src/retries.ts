@@ -11,17 +11,20 @@ import type { CallOptions, ErrorDetails } from './types.ts';
 
 /** If there are several front ends, the next one gets the request after this time. */
 const ATTEMPT_MS = 3_000;
-/** A sale waits in line for up to 5 s, and a copy of it would only make the line longer. */
+/** A sale can wait at the store for up to 5 s, and a copy of it would only add to the backlog. */
 const WRITE_PATIENCE_MS = 6_000;
 const FIRST_PAUSE_MS = 100;
 const MAX_PAUSE_MS = 1_000;
-/** A longer timer of Node.js would fire at once. */
+/** Node.js would fire a longer timer at once. */
 const MAX_TIMEOUT_MS = 2 ** 31 - 1;
 
-/** The statuses with which the store judges the request itself, and so also its repetitions. */
+/**
+ * With these statuses the store judges the request itself, so a repetition would get the same
+ * verdict.
+ */
 const VERDICTS = [400, 404, 409, 410, 413, 415, 422];
 
-/** The body is read, except that of a stream. */
+/** A response with its parsed body. The body of a stream is left unread. */
 export interface Reply {
   response: IncomingMessage;
   body: unknown;
@@ -83,8 +86,9 @@ export class Retries {
   }
 
   /**
-   * The only front end may be slow, or a firewall may have dropped the kept connection. So the
-   * request stays open, and a copy goes out on a new connection.
+   * Makes one attempt at a front end. If the client has only one front end and it stays silent, it
+   * may be slow, or a firewall may have dropped the reused connection. So the request stays open,
+   * and the client sends a copy on a new connection.
    *
    * @returns the result that settles the request, or else all results, with a refusal last
    */
@@ -121,14 +125,20 @@ export class Retries {
     return winner ? [winner] : results.sort((a, b) => rank(a) - rank(b));
   }
 
-  /** Throws the reason of the signal, or an error if the client is closed. */
+  /**
+   * Waits for this time. Throws the signal's reason if it aborts, or an error if the client is
+   * closed.
+   */
   async pause(ms: number, callers: AbortSignal | undefined): Promise<void> {
     const signal = this.endedBy(callers);
     await setTimeout(ms, undefined, { signal }).catch(() => {});
     signal.throwIfAborted();
   }
 
-  /** Joins a caller's signal with `close`. The result stays in memory while it has a listener. */
+  /**
+   * Returns a signal that aborts with the caller's signal, or when the client is closed. That
+   * signal stays in memory as long as it has a listener.
+   */
   endedBy(callers: AbortSignal | undefined): AbortSignal {
     return AbortSignal.any(callers ? [callers, this.#closed.signal] : [this.#closed.signal]);
   }
@@ -148,7 +158,10 @@ class Attempts {
   #notBefore = 0;
   #untrusted?: NoAnswer;
   #last?: Error;
-  /** The last attempt may have too little time for an answer, and must not hide an earlier one. */
+  /**
+   * The last answer, for the error message. The final attempt may have too little time to get an
+   * answer, and must not hide an earlier one.
+   */
   #lastAnswer?: string;
   private readonly request: Request;
 
@@ -186,7 +199,7 @@ class Attempts {
       this.#lastAnswer = details?.message ?? `status ${status}`;
       return undefined;
     }
-    // A revoked token, for example, says nothing about the attempts before it.
+    // Some errors, such as a revoked token, do not show whether an earlier attempt had an effect.
     const decided =
       details &&
       VERDICTS.includes(status) &&
@@ -224,13 +237,17 @@ class Attempts {
   }
 }
 
-/** An open copy can turn a refusal into an unknown outcome, so a short limit does not hasten it. */
+/**
+ * How long to wait before sending a copy of a request. If the request can outlive a refusal, an
+ * unanswered copy turns that refusal into an unknown outcome. So a short time limit does not make
+ * the client send such a copy sooner.
+ */
 function patienceMs({ key, canOutliveRefusal }: Request, leftMs: number): number {
   const longestMs = key ? WRITE_PATIENCE_MS : ATTEMPT_MS;
   return canOutliveRefusal ? longestMs : Math.min(longestMs, leftMs / 2);
 }
 
-/** Whether this result holds whatever becomes of a copy of the request. */
+/** Whether this result is final, whatever happens to a copy of the request. */
 function settles(request: Request, result: Result): boolean {
   if (result instanceof NoAnswer) {
     return false;
@@ -275,7 +292,10 @@ function isSuccess(request: Request, { response, body }: Reply): boolean {
   return typeof content === 'object' && content !== null;
 }
 
-/** A date counts from the date of the answer, because this host's clock can differ. */
+/**
+ * Reads the header `Retry-After`. A date in it is compared with the answer's header `Date`, because
+ * this host's clock can differ from the server's.
+ */
 function retryAfterMs({ 'retry-after': after = '', date = '' }: IncomingHttpHeaders): number {
   // Date.parse guesses at any text, and takes the oldest of HTTP's three forms as local time.
   const time = (text: string) =>

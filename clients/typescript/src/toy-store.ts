@@ -103,8 +103,9 @@ export class ToyStore extends Api {
   }
 
   /**
-   * Reads a checkout until it no longer waits. The further back it is, the less often this asks. A
-   * store that fails after the first answer only delays it.
+   * Reads a checkout until it no longer waits. The further back the checkout is in its queue, the
+   * less often the client asks. If the store becomes unavailable after the first answer, the client
+   * keeps asking.
    *
    * @returns the checkout as it was last read: reserved if it has its turn, released or expired if
    *   it has lost its position, and waiting if `longestMs` has passed. It then keeps its position
@@ -185,7 +186,7 @@ export class ToyStore extends Api {
     if (order.cancelled !== undefined) {
       return { ...order, cancelled: order.cancelled };
     }
-    // A replica without a leader leaves the field out, and the order would look sold.
+    // A replica without a leader leaves the field out. Assuming 0 would hide cancelled units.
     const units = await data(
       this.get('/cancelled-units', { ...parts, query: { orders: [number] } }),
     );
@@ -201,7 +202,8 @@ export class ToyStore extends Api {
     body: T.RefundRequest,
     options?: T.OrderWriteOptions,
   ): Promise<T.Refund> {
-    // The store keeps a key with the fields of its body, and the stored ones have this field.
+    // The store compares a repeated key's body with the first one. The bodies that it has stored
+    // contain `if_unused`, so the client keeps sending this field.
     const { if_unused = body.quantity > 0 } = fields('body', body);
     return this.cancel(number, { ...body, if_unused }, options);
   }
@@ -282,7 +284,7 @@ export class ToyStore extends Api {
     return all(this.list('/checkouts/{id}/tickets', { ...callOptions(options), path: { id } }));
   }
 
-  /** Only with the order's proof do its tickets always have their codes. */
+  /** Returns the tickets of an order. They always have their codes only if you give its proof. */
   orderTickets(number: number, options: T.CallOptions & { proof: string }): Promise<T.Ticket[]>;
   orderTickets(number: number, options?: T.OrderReadOptions): Promise<T.OrderTicket[]>;
   async orderTickets(number: number, options?: T.OrderReadOptions): Promise<T.OrderTicket[]> {
@@ -351,9 +353,9 @@ export class ToyStore extends Api {
   }
 
   /**
-   * Every event once and in order, also across failures of the store. Keep the id of each event
-   * with its effect, and pass it as `after` at the next start. It skips the kinds of event that
-   * this client does not know.
+   * Yields every event once and in order, also across failures of the store. Save the id of each
+   * event together with its effect, and pass the last id as `after` at the next start. The client
+   * skips the kinds of event that it does not know.
    *
    * @throws PlaceLostError if a restore has lost the reader's last event, or the next is archived
    */
@@ -376,7 +378,7 @@ export class ToyStore extends Api {
           yield event;
         }
       }
-      // Also an empty page has a link, which turns `now` into a cursor.
+      // Even an empty page has a link to the next one, which turns `now` into a cursor.
       after = page?.next ?? events.at(-1)?.id ?? after;
       if (events.length === 0) {
         if (!follow) {

@@ -43,7 +43,7 @@ export interface ConfirmedCheckout extends Checkout {
 /** The answer to an admission or its undo. `places` is the number of people. */
 export type ScannedTicket = With<Ticket, 'places'>;
 
-/** An order as it is now. That of an event is as it was placed. */
+/** An order as it is now. An event of the feed shows the order as it was placed. */
 export type CurrentOrder = With<Order, 'cancelled'>;
 
 /** The caller collects a positive `difference`, and returns a negative one. */

@@ -14,7 +14,7 @@ async function start(t: TestContext) {
   const world = new World();
   const { store } = world;
   const takes = (quantity: number) => ({ uses: [{ name: 'Hall', quantity }] });
-  world.mostPlaces = 4;
+  world.mostSeats = 4;
   store.state.free = 300;
   store.catalog.pools.push({ name: 'Sat', group: 'Hamlet', starts_at: '2099-03-07T18:30Z' });
   store.catalog.products.push(

@@ -96,7 +96,7 @@ export function browserTests(example: ExampleStore): void {
     const day = opening.toLocaleDateString('en-GB', { dateStyle: 'full', timeZone });
     await shows('You are in the queue', `The sale opens on ${day} at`);
 
-    // First the network fails, and then a proxy answers in place of the shop.
+    // First the network fails, and then a proxy answers instead of the shop.
     const faults: ((route: Route) => Promise<void>)[] = [
       (route) => route.abort(),
       (route) => route.fulfill({ status: 502, body: '<h1>Bad Gateway</h1>' }),

@@ -40,7 +40,7 @@ test('each cancellation is mailed once, with its tickets and what the shop pays'
 
   store.refund(0, { quantity: 2 });
   assert.match(await mail(), /cancelled 2 of your tickets[^]*€40\.00 back/);
-  await world.records.places.delete('feed');
+  await world.records.cursors.delete('feed');
   world.shop = world.newShop();
   assert.deepEqual(await news(), []);
 });
@@ -57,8 +57,8 @@ test('an amount for tickets that stay valid is mailed, also if it is equal to th
 
 test('a mail names no amount that the shop does not pay', async () => {
   const { store, mail } = await start();
-  const terms: Partial<Refund>[] = [{ paid_by: 'cash' }, {}, { called_off: 'Hall' }];
-  for (const more of terms) {
+  const details: Partial<Refund>[] = [{ paid_by: 'cash' }, {}, { called_off: 'Hall' }];
+  for (const more of details) {
     store.refund(0, { pay_back: false, ...more });
     const text = await mail();
     assert.match(text, AT_THE_BOX_OFFICE);
@@ -108,9 +108,9 @@ test('a cancellation that a restore has undone is not mailed, but its repetition
   const { world, store, news, mail } = await start();
   const restore = store.backup();
   store.refund(0, {});
-  await world.shop.follower.round();
+  await world.shop.feedReader.round();
   restore();
-  await world.shop.follower.round();
+  await world.shop.feedReader.round();
   assert.deepEqual(await news(), []);
 
   store.refund(0, {});

@@ -97,7 +97,7 @@ test('the address that the buyer gives after a replacement gets the code, but no
     shop.store.replace(0, 1);
     await shop.world.work();
     assert.deepEqual(shop.has(await shop.lastMail()), [false, true]);
-    await shop.world.records.places.delete('feed'); // The shop reads each event again.
+    await shop.world.records.cursors.delete('feed'); // The shop reads each event again.
 
     const mail = await shop.sendTo(address);
     assert.match(mail, /^To: bo@/m);

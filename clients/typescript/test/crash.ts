@@ -59,9 +59,9 @@ async function crashRun(t: TestContext, example: ExampleStore, pool: string, see
   ]);
   const data = join(example.directory, pool);
   const records = recordsIn(data);
-  const { places, debts, outbox, problems } = records;
+  const { cursors, debts, outbox, problems } = records;
   const start = (await store.get('/events', { query: { after: 'now' } })).next ?? assert.fail();
-  await places.set('feed', start);
+  await cursors.set('feed', start);
 
   const port = example.portBase + 81;
   const url = `http://127.0.0.1:${port}`;
@@ -83,7 +83,7 @@ async function crashRun(t: TestContext, example: ExampleStore, pool: string, see
   const random = randomOf(seed, 'kills');
   const [leaderMs, refundToKill] = [random() * 4_000, 1 + Math.floor(random() * 2)];
   let refunds = 0;
-  // Chance alone would seldom hit the moment between a refund and its answer.
+  // Chance alone would seldom hit the time between a refund and its answer.
   standIn.server.on('refund', () => ++refunds === refundToKill && shop.kill());
   // The second copy of a callback would hide a shop that accepts the first before its work is done.
   const acceptedEarly: Session[] = [];
@@ -101,7 +101,7 @@ async function crashRun(t: TestContext, example: ExampleStore, pool: string, see
     })(),
     (async () => {
       for (let i = 0; i < SHOP_KILLS; i++) {
-        // A kill comes a moment after one of the shop's next calls of Stripe, when it has work.
+        // A kill comes shortly after one of the shop's next calls of Stripe, when it has work.
         await Promise.race([once(standIn.server, 'request'), sleep(1_000)]);
         await sleep(random() * 400);
         shop.kill();
@@ -127,8 +127,8 @@ async function crashRun(t: TestContext, example: ExampleStore, pool: string, see
   const events = await until('the shop has handled all callbacks and cancellations', async () => {
     if (standIn.unfinished > 0) return undefined;
     const all = await collect(store.allEvents({ after: start, follow: false }));
-    const place = await places.get('feed');
-    const unhandled = all.slice(all.findIndex(({ id }) => id === place) + 1);
+    const cursor = await cursors.get('feed');
+    const unhandled = all.slice(all.findIndex(({ id }) => id === cursor) + 1);
     const isRead = unhandled.every(({ type }) => !/^order\.(cancelled|refunded)$/.test(type));
     return isRead && [...(await debts.keys()), ...(await outbox.keys())].length === 0 && all;
   });

@@ -7,7 +7,7 @@ import type Stripe from 'stripe';
 import { toCents, type ToyStore } from '../src/index.ts';
 import type { Dns } from '../example/buyers.ts';
 import { Codes } from '../example/codes.ts';
-import { Follower } from '../example/follower.ts';
+import { FeedReader } from '../example/feed-reader.ts';
 import { Mailer } from '../example/mail.ts';
 import { News } from '../example/news.ts';
 import { Payments } from '../example/payments.ts';
@@ -31,7 +31,7 @@ export class World {
   /** Runs before each write of a record, and before each call of the store or Stripe. */
   beforeStep: (name: string) => void = () => {};
   /** Above the stock, so that the store is the one that refuses. */
-  mostPlaces = 100;
+  mostSeats = 100;
   /** Replaces the Stripe in memory, from the next `newShop`. */
   stripe?: Stripe;
   shop;
@@ -102,19 +102,19 @@ export class World {
     const mailer = new Mailer(sales, refunds, tickets, codes, catalog, records, settings);
     const repairs = new Repairs(store, records, sales, refunds, tickets);
     const news = new News(catalog, records, sales);
-    const follower = new Follower(store, records, sales, payments, refunds, repairs, news);
-    const parts = { sales, refunds, payments, tickets, codes, mailer, follower, catalog, news };
+    const feedReader = new FeedReader(store, records, sales, payments, refunds, repairs, news);
+    const parts = { sales, refunds, payments, tickets, codes, mailer, feedReader, catalog, news };
     return { store, records, programme, url, ...parts };
   }
 
   /** The debts come first, as if their loop had won the race after a restore. */
   async work({ mails = true } = {}): Promise<void> {
-    const { follower, refunds, mailer, news } = this.shop;
+    const { feedReader, refunds, mailer, news } = this.shop;
     if (mails) await news.round();
     for (let i = 0; i < 3; i++) {
       for (const key of await this.records.debts.keys()) await refunds['tryToPay'](key);
       for (const key of mails ? await this.records.outbox.keys() : []) await mailer.tryToSend(key);
-      await follower.round();
+      await feedReader.round();
     }
   }
 
@@ -174,7 +174,7 @@ export async function visit(
   path: string,
   form?: string,
 ) {
-  const settings = { webhookSecret: '', turnSeconds: 9, mostPlaces: world.mostPlaces };
+  const settings = { webhookSecret: '', turnSeconds: 9, mostSeats: world.mostSeats };
   const url = await serve(t, routes({ ...world.shop, ...settings }));
   const page = await fetch(url + path.replace('ID', buyer.id), {
     headers: { Cookie: `customer=${buyer.customer}` },

@@ -32,7 +32,7 @@ async function start(t: TestContext, currency: string | undefined, price: Money 
     keys.STRIPE_STAND_IN_PORT,
   ));
   world.shop = world.newShop();
-  const settings = { webhookSecret: keys.STRIPE_WEBHOOK_SECRET, turnSeconds: 9, mostPlaces: 9 };
+  const settings = { webhookSecret: keys.STRIPE_WEBHOOK_SECRET, turnSeconds: 9, mostSeats: 9 };
   const listener = routes({ ...world.shop, ...settings, url: new URL(url) });
 
   const headers = { Cookie: `customer=${randomUUID()}` };

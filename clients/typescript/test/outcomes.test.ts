@@ -22,15 +22,15 @@ function start(t: TestContext) {
 
 test('a queue and a waiting list say that their page must stay open, and how long a turn lasts', async (t) => {
   const { world, store, hall, page, end } = start(t);
-  const terms = /keep the queue&#39;s page open[^]*you have 9 s to begin/i;
-  assert.doesNotMatch(await page(await world.begin({ Seat: 1 }), '/'), terms);
+  const rules = /keep the queue&#39;s page open[^]*you have 9 s to begin/i;
+  assert.doesNotMatch(await page(await world.begin({ Seat: 1 }), '/'), rules);
   hall.queue = true;
   const ada = await world.begin({ Seat: 1 });
   end(ada, 'waiting');
-  assert.match(await page(ada), terms);
+  assert.match(await page(ada), rules);
   store.catalog.products = [product('Seat', ['Hall'], { availability: 'sold_out' })];
   for (const path of ['/', '/show?name=Hamlet']) {
-    assert.match((await page(ada, path)).split('Waiting list')[1] ?? '', terms);
+    assert.match((await page(ada, path)).split('Waiting list')[1] ?? '', rules);
   }
 });
 

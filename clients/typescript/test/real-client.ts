@@ -49,10 +49,10 @@ export function realClientTests(example: ExampleStore): void {
 
     const basket = { lines: [{ name: 'King', quantity: 3 }], confirm: true, paid_by };
     const order = (await store.createCheckout(basket)).lines[0]?.order_number ?? assert.fail();
-    const terms = { units: [1], lines: [{ name: 'Fool', quantity: 1 }], paid_by };
-    const wrong = store.exchange(order, { ...terms, expected_difference: '0' });
+    const details = { units: [1], lines: [{ name: 'Fool', quantity: 1 }], paid_by };
+    const wrong = store.exchange(order, { ...details, expected_difference: '0' });
     assert.equal((await failure(RefusedError, wrong)).refusal.reason, 'price_changed');
-    const made = await store.exchange(order, { ...terms, expected_difference: '-19.50' });
+    const made = await store.exchange(order, { ...details, expected_difference: '-19.50' });
     assert.deepEqual(
       [made.difference, made.checkout.exchange_of, made.cancellation.exchanged_for],
       ['-19.50', order, made.checkout.id],

@@ -79,7 +79,7 @@ export function realRestoreTests(example: ExampleStore): void {
     const code = /ticket 3\s+(\S+)/.exec(await lost.news())?.[1] ?? assert.fail();
     await store.admit(code, 'Barn');
     await store.undoAdmission(code, 'Barn');
-    await until('the shop is in step', async () => (await records.places.get('restore')) !== '0');
+    await until('the shop is in step', async () => (await records.cursors.get('restore')) !== '0');
     await lost.returnOne();
     await until('the refunds are paid', () => standIn.refunds.length >= 6);
     const outcomes = await Promise.all(buyers.map((buyer) => buyer.has()));

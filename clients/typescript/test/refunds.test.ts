@@ -61,8 +61,8 @@ async function start(t: TestContext) {
     },
     passDay: () => (standIn.gate.now = () => Date.now() + 86_400_000),
     async cancel(fields: object = {}) {
-      const terms = { number: made.length + 1, quantity: 1, amount: 20, pay_back: true };
-      const data = { ...line, name: 'Seat', checkout: 'b', ...terms, ...fields };
+      const details = { number: made.length + 1, quantity: 1, amount: 20, pay_back: true };
+      const data = { ...line, name: 'Seat', checkout: 'b', ...details, ...fields };
       made.push(data);
       await refunds.oweFor((await store.refunds(7)).at(-1) as Refund);
     },

@@ -136,7 +136,7 @@ test('a lost cancellation that was not yet paid stays undone, and can come again
   const buyer = await world.buy({ Seat: 2 });
   const restore = store.backup();
   store.refund(0, {});
-  await world.shop.follower.round();
+  await world.shop.feedReader.round();
   restore();
   await world.work();
   assert.deepEqual(buyer.has(), [2, 0]);
@@ -210,7 +210,7 @@ test('a buyer of returned seats is not refunded while their cancellation fails',
 /** Leaves only the records that release 1.2.0 wrote. */
 async function forget({ records }: World) {
   for (const table of [records.baskets, records.histories]) await table.purge('');
-  await records.places.delete('restore');
+  await records.cursors.delete('restore');
 }
 
 type Act = (world: World, buyer: Buyer) => unknown;
@@ -362,14 +362,14 @@ test('a store that was started empty causes no purchase and no refund', async (t
   const wipe = () => (store.state = new FakeStore().state);
   await pass(world, wipe, () => visit(t, world, buyer, '/baskets/ID'));
   assert.deepEqual([buyer.has(), await records.problems.keys()], [[0, 0], ['feed']]);
-  assert.equal(await world.shop.follower.isInStep(), false);
+  assert.equal(await world.shop.feedReader.isInStep(), false);
 
   await pass(world, restore);
   assert.deepEqual(buyer.has(), [2, 0]);
   await assertAtRest(world);
 });
 
-for (const fault of ['a crash', 'a restore of that moment', 'the same restore', 'an earlier one']) {
+for (const fault of ['a crash', 'a restore of that state', 'the same restore', 'an earlier one']) {
   test(`each step of the repairs survives ${fault}`, async (t) => {
     for (let step = 0; ; step++) {
       const { world, store, records, restore: earlier } = await start();

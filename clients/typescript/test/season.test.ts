@@ -236,7 +236,7 @@ test('a call-off is mailed when it is done, and a pass no longer invites to that
   );
 });
 
-test('the call-off of a share sends nobody home from an evening that takes place', async (t) => {
+test('the call-off of a share sends nobody home from an evening that goes ahead', async (t) => {
   const { world, store, catalog } = await start(t);
   const share = { name: 'Up', title: 'Balcony', part_of: 'Hall' };
   catalog.pools.push(share);

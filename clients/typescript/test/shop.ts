@@ -140,7 +140,7 @@ export function shopTests(example: ExampleStore): void {
         ...PINS.map((name) => add(name, '1.00')),
       ]);
       const now = (await store.get('/events', { query: { after: 'now' } })).next;
-      await records.places.set('feed', now ?? assert.fail());
+      await records.cursors.set('feed', now ?? assert.fail());
       standIn.gate.run = (route, parameters, work) => {
         calls.push(route);
         const payment = route === 'POST /v1/refunds' && /pi_\w+/.exec(parameters)?.[0];

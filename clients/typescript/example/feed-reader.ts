@@ -11,15 +11,15 @@ import type { Repairs } from './repairs.ts';
 import { exchangedFor, NO_RESTORE, remainder, ticketKey, unlessArchived } from './sales.ts';
 import type { Sales } from './sales.ts';
 
-/** In a rush the feed never ends, and repairs must get their turn. */
+/** During a rush of buyers the feed has no end, so a round stops here to let the repairs run. */
 const EVENTS_IN_A_ROUND = 1_000;
-const PLACE_LOST =
+const CURSOR_LOST =
   'The shop has lost its cursor in the feed, but the store names no new restore. The shop takes ' +
   'no new baskets. If the store is empty or the wrong one, start the right one. Otherwise delete ' +
   'the directory places: the shop then buys again or refunds each basket that the store lacks.';
 
-export class Follower {
-  private hasLostPlace = false;
+export class FeedReader {
+  private hasLostCursor = false;
   private readonly store: ToyStore;
   private readonly records: Records;
   private readonly sales: Sales;
@@ -46,10 +46,13 @@ export class Follower {
     this.news = news;
   }
 
-  /** After a restore, the seats of those who have paid are on sale until this is true. */
+  /**
+   * Whether the shop has caught up with the last restore. Until then, the store may offer seats for
+   * which buyers have already paid.
+   */
   async isInStep(): Promise<boolean> {
-    const known = (await this.records.places.get('restore')) ?? NO_RESTORE;
-    return !this.hasLostPlace && known === (await this.sales.lastRestore());
+    const known = (await this.records.cursors.get('restore')) ?? NO_RESTORE;
+    return !this.hasLostCursor && known === (await this.sales.lastRestore());
   }
 
   async run(): Promise<never> {
@@ -63,10 +66,11 @@ export class Follower {
 
   /** Returns whether the feed has more events. */
   async round(): Promise<boolean> {
-    const { places, problems } = this.records;
-    // A shop that lags keeps its cursor in a restore, so the feed alone would not tell.
+    const { cursors, problems } = this.records;
+    // The shop asks for the last restore, because the feed alone would not always show it: if the
+    // shop lags behind the restore point, its cursor stays valid.
     const restore = await this.sales.lastRestore();
-    const isNew = restore !== (await places.get('restore'));
+    const isNew = restore !== (await cursors.get('restore'));
     let hasMore = true;
     try {
       hasMore = await this.readFeed();
@@ -75,27 +79,28 @@ export class Follower {
       if (restore !== (await this.sales.lastRestore())) return true;
       // A store that was started empty by mistake must not make the shop refund everybody.
       if (!isNew || restore === NO_RESTORE) {
-        this.hasLostPlace = true;
-        await report(this.records, 'feed', PLACE_LOST);
+        this.hasLostCursor = true;
+        await report(this.records, 'feed', CURSOR_LOST);
         return false;
       }
-      await places.delete('feed');
+      await cursors.delete('feed');
     }
     if (isNew) await this.compareAll(restore);
     await this.repairs.tryAll(restore);
-    if (isNew) await places.set('old-codes', restore);
-    if (isNew) await places.set('restore', restore);
-    // The store repeats the replacements that its backups know, and only the feed's end shows that.
-    if (!hasMore && (await places.get('old-codes'))) await this.reportAllOldCodes();
-    this.hasLostPlace = false;
+    if (isNew) await cursors.set('old-codes', restore);
+    if (isNew) await cursors.set('restore', restore);
+    // The store repeats the replacements that its backups know. So the shop can tell which ones are
+    // lost only when it has read the feed to its end.
+    if (!hasMore && (await cursors.get('old-codes'))) await this.reportAllOldCodes();
+    this.hasLostCursor = false;
     await problems.delete('feed');
     return hasMore;
   }
 
   /** Reading an event again is harmless. */
   private async readFeed(): Promise<boolean> {
-    const after = await this.records.places.get('feed');
-    let [place, count] = ['', 0];
+    const after = await this.records.cursors.get('feed');
+    let [cursor, count] = ['', 0];
     for await (const { id, type, data } of this.store.allEvents({ after, follow: false })) {
       if (type === 'order.cancelled' || type === 'order.refunded') {
         await this.refunds.oweFor(data);
@@ -106,10 +111,10 @@ export class Follower {
         const order = await this.store.order(data.order_number).catch(unlessArchived);
         if (order) await this.news.noteReplacement(order, data.unit, id);
       }
-      place = id;
+      cursor = id;
       if (++count === EVENTS_IN_A_ROUND) break;
     }
-    if (place) await this.records.places.set('feed', place);
+    if (cursor) await this.records.cursors.set('feed', cursor);
     return count === EVENTS_IN_A_ROUND;
   }
 
@@ -123,10 +128,13 @@ export class Follower {
     }
   }
 
-  /** It also runs at the first start, and then copies the sales of release 1.2.0. */
+  /**
+   * Asks for the repair of each basket that differs from the store. This also runs at the shop's
+   * first start, and then makes the copies that the shop of release 1.2.0 did not keep.
+   */
   private async compareAll(restore: string): Promise<void> {
     const { unsettled, sessions } = this.records;
-    // The sweep repeats what fails here.
+    // If a payment cannot be settled here, `Payments.sweep` tries it again.
     for (const basket of restore === NO_RESTORE ? [] : await unsettled.keys()) {
       await this.payments.settle(basket).catch(console.error);
     }
@@ -142,7 +150,7 @@ export class Follower {
     for (const basket of await this.records.sessions.keys()) {
       await this.reportOldCodes(basket).catch(unlessArchived);
     }
-    await this.records.places.delete('old-codes');
+    await this.records.cursors.delete('old-codes');
   }
 
   /** Reports the tickets whose last replacement is lost. A lost basket gets new codes anyway. */
@@ -173,14 +181,14 @@ export class Follower {
       return false;
     } catch (error) {
       if (!(error instanceof PlaceLostError)) throw error;
-      return error.restores.length > 0; // An archived event names none.
+      return error.restores.length > 0; // The list is empty if the event is only archived.
     }
   }
 
   /** @param paidOut the purposes for which the buyer has got money back */
   private async needsRepair(basket: string, paidOut: string[]): Promise<boolean> {
     const { sales, refunds } = this;
-    // The restore may have lost what the person has done.
+    // The shop has left this basket to a person, and the restore may have lost that person's work.
     if ((await sales.history(basket)).unclear) return true;
     const isRefunded = await refunds.coversWhole(basket);
     if (!isRefunded && !(await this.records.confirmations.get(basket))) return false;
