@@ -144,6 +144,15 @@ def feed():
     call("list_events")
 
 
+def risks():
+    change("add-pool", "Barn", quantity=9, starts_at=(NOW + timedelta(days=2)).isoformat())
+    change("add-pool", "Loft", quantity=3, part_of="Barn", door=True)
+    assert call("list_setup_risks") == []
+    two_doors = [t.PoolUse(name=pool, quantity=1) for pool in ("Barn", "Loft")]
+    change("add", "Hay", price=5, quantity=3, uses=two_doors, allow_oversell=True)
+    assert [risk.name for risk in call("list_setup_risks")] == ["Hay"]
+
+
 def lists():
     yesterday = (NOW - timedelta(days=1)).date()
     rows = call("get_sales_report", by="product", var_from=yesterday, product=["Box", "Villa"])
@@ -163,6 +172,7 @@ checkouts()
 refunds(tickets())
 large_sums()
 feed()
+risks()
 lists()
 assert set(METHODS) - called == {"get_description"}, set(METHODS) - called
 unnamed = [name for name in vars(t) if re.search(r"Inline|Inner|OneOf|\d", name)]
