@@ -41,9 +41,9 @@ class ReportPageTest {
       """
       window.drawn = [];
       const fillText = CanvasRenderingContext2D.prototype.fillText;
-      CanvasRenderingContext2D.prototype.fillText = function (text, ...place) {
+      CanvasRenderingContext2D.prototype.fillText = function (text, ...position) {
         drawn.push(text);
-        fillText.call(this, text, ...place);
+        fillText.call(this, text, ...position);
       };
       """;
 
@@ -146,7 +146,8 @@ class ReportPageTest {
       for (TestBrowser.View view : TestBrowser.View.values()) {
         Page page = browser.open(file.toUri().toString(), view, "");
 
-        assertThat(page.locator("#leader")).containsText("What it does. It kills the highest id");
+        assertThat(page.locator("#leader"))
+            .containsText("What it does. The grader kills the replica with the highest id");
         assertThat(page.locator("#a-purchase-in-flight b").first()).hasText("Predict.");
         assertThat(page.locator("#a-purchase-in-flight pre")).hasCount(2);
         assertThat(page.locator("#the-three-routes tr")).hasCount(5);
