@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import toystore.client.StoreException;
 import toystore.lab.chaos.ChaosExperiment;
 import toystore.lab.chaos.PromiseReport;
 import toystore.lab.check.CheckoutChecker;
@@ -254,6 +255,13 @@ class PlantedBugsTest {
               violations.count() > violations.first().size()
                   || sales.totals().count("checkout.reserved") >= 100);
       return violations.first();
+    } catch (StoreException e) {
+      // The checker first asks for the end of the feed, for which the front end reads at two
+      // replicas. If the second one lags and skips the barrier, it rejects the first one's cursor.
+      if (e.status() != 410) {
+        throw e;
+      }
+      return List.of("stale read of the feed: " + e.getMessage());
     }
   }
 
