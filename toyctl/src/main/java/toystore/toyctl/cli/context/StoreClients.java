@@ -40,6 +40,7 @@ public final class StoreClients {
   private @Nullable ApiHttpClient http;
   private @Nullable StoreCalls lastStore;
   private @Nullable Seller seller;
+  private @Nullable ZoneId typedZone;
 
   StoreClients(
       GlobalOptions options,
@@ -170,14 +171,18 @@ public final class StoreClients {
 
   /**
    * Returns the zone in which to interpret a time that the user has typed without an offset. For a
-   * store without a zone, see {@link HostZone#forTypedTime}.
+   * store without a zone, see {@link HostZone#forTypedTime}. An import asks for each time in its
+   * file, so this method reads the settings only once.
    */
   public ZoneId typedZone() {
-    // The store reports UTC both if its zone is UTC and if it has no zone. Only the settings
-    // distinguish the two cases.
-    boolean lacksZone =
-        zone().getId().equals(HostZone.UTC) && !settings.load().zone().equals(HostZone.UTC);
-    return lacksZone ? HostZone.forTypedTime("") : zone();
+    if (typedZone == null) {
+      // The store reports UTC both if its zone is UTC and if it has no zone. Only the settings
+      // distinguish the two cases.
+      boolean lacksZone =
+          zone().getId().equals(HostZone.UTC) && !settings.load().zone().equals(HostZone.UTC);
+      typedZone = lacksZone ? HostZone.forTypedTime("") : zone();
+    }
+    return typedZone;
   }
 
   /**
