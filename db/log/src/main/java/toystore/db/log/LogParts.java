@@ -28,7 +28,10 @@ public final class LogParts {
 
     long lastIndex();
 
-    /** Returns whether the first entry of this run directly follows the last one of another run. */
+    /**
+     * Returns whether the first entry of this run directly follows the last entry of {@code
+     * previous}.
+     */
     boolean continues(R previous);
   }
 
@@ -39,7 +42,8 @@ public final class LogParts {
    * method returns the first part, and the member's start is then refused because of the gap.
    *
    * @param damaged the directory of the log, for the messages
-   * @param runs all runs of the log, oldest first
+   * @param runs the runs of the log, oldest first. In each file, an engine finds only the entries
+   *     before the first damage and those after the last damage
    * @param applied the position of the last entry whose changes the member's data contain
    */
   public static <R extends Run<R>> List<R> best(Path damaged, List<R> runs, LogPosition applied) {

@@ -52,7 +52,8 @@ record EntryRun(Path file, int start, int end, long firstIndex, long lastIndex, 
    *
    * <p>The damaged entry can contain text from a buyer that looks like an entry. Such an imitation
    * is followed by the rest of the entry that contains it. So this method accepts only a run after
-   * which nothing is written in the file.
+   * which nothing is written in the file. An imitation can pass only if a crash has also cut the
+   * file off exactly at its end.
    *
    * @param bytes the whole file
    */
@@ -65,7 +66,7 @@ record EntryRun(Path file, int start, int end, long firstIndex, long lastIndex, 
         if (run.end >= written) {
           return Optional.of(run);
         }
-        offset = run.end - 1;
+        offset = Math.max(offset, run.end - 1);
       }
     }
     return Optional.empty();

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class EntryRunTest {
   private static final Path FILE = Path.of("log_inprogress_0");
@@ -38,11 +40,12 @@ class EntryRunTest {
     assertThat(afterLastDamage()).contains(new EntryRun(FILE, start, file.position(), 4, 5, 2));
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(longs = {1, -1})
   @DisplayName("A command that imitates an entry is not taken for one if its own entry is damaged")
-  void ignoresAnImitatedEntry() throws IOException {
+  void ignoresAnImitatedEntry(long term) throws IOException {
     file.put(entry(1, 0, new byte[9]));
-    appendDamaged(1, entry(1, 2, new byte[5]));
+    appendDamaged(1, entry(term, 2, new byte[5]));
     assertThat(afterLastDamage()).isEmpty();
 
     int start = file.position();
